@@ -4,6 +4,8 @@
 #include "messages/basics/reply.hpp"
 #include "messages/chat/conversations/catch_up_queries.hpp"
 #include "messages/chat/conversations/fetch_listed_chats.hpp"
+#include "messages/chat/conversations/fetch_mentions.hpp"
+#include "messages/chat/conversations/fetch_settings.hpp"
 #include "messages/chat/files/file_queries.hpp"
 #include "messages/chat/groups/fetch_group.hpp"
 #include "messages/chat/groups/fetch_labels.hpp"

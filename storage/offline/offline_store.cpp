@@ -29,8 +29,7 @@ result<connection> open_unchanged(const std::string& dir) {
     {.path = path,
      .read_only = true,
      .immutable = !std::filesystem::exists(path + "-wal", code)});
-  if (!db)
-    return db;
+  TRY(db);
   TRY(db->run("BEGIN"));
   TRY(format, schema::check(*db));
   if (format == 0)
@@ -129,10 +128,11 @@ result<void> offline_store::visit(replica_store& in, chan_t no,
 }
 
 result<bool> offline_store::has_users_or_channels() {
-  for (auto& [group, x] : replicas_)
-    if (auto any = x.rows().has<user_row>();
-        !any || *any || x.mark().next_chan > 1)
-      return any ? result<bool>{true} : any;
+  for (auto& [group, x] : replicas_) {
+    TRY(any, x.rows().has<user_row>());
+    if (any || x.mark().next_chan > 1)
+      return true;
+  }
   TRY(stored, db_.number("SELECT EXISTS (SELECT 1 FROM user)"));
   return stored != 0;
 }

@@ -132,7 +132,8 @@ connection::overwriting(const std::function<result<void>()>& change) {
   if (done)
     clear_pages(watch, std::move(roots));
   auto back = run("PRAGMA secure_delete=FAST");
-  return done ? back : done;
+  TRY(done);
+  return back;
 }
 
 } // namespace jindou::storage

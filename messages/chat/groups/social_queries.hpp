@@ -2,7 +2,6 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 #include "messages/chat/history/revision.hpp"
@@ -12,8 +11,8 @@
 #include <string>
 #include <vector>
 
-/// The queries for user groups and conversation settings that need more than
-/// one range of a feature table.
+/// The queries for user groups that need more than one range of a feature
+/// table.
 namespace jindou {
 
 /// Asks about a channel and the place of `uid` in it. `uid` may be empty. The
@@ -41,17 +40,6 @@ struct fetch_successors {
 
   channel_key channel;
   reply_ptr<std::vector<successor_candidate>> answer;
-};
-
-/// Asks for the settings of a user.
-/// Shape: the response has the rows of those `channels` that have settings.
-struct fetch_settings {
-  /// The applier looks up this many channels in about a millisecond.
-  static constexpr std::size_t channels_max = 500;
-
-  std::string uid;
-  std::vector<channel_key> channels;
-  reply_ptr<std::vector<keyed::settings_row>> answer;
 };
 
 /// An event for the webhook `channel.changed`.

@@ -2,7 +2,6 @@
 
 #include "messages/basics/ids.hpp"
 #include "messages/basics/reply.hpp"
-#include "messages/chat/conversations/mention_tables.hpp"
 #include "messages/chat/polls/poll_tables.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "messages/log/queries/data_owner.hpp"
@@ -10,11 +9,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
-/// The queries for reactions and mentions.
+/// The queries for reactions.
 namespace jindou {
 
 struct emoji_total {
@@ -130,24 +128,6 @@ struct fetch_reaction_news {
   reply_ptr<reaction_news> answer = {};
 };
 
-/// The users whom one user has blocked, sorted. Null means nobody.
-using blocked_uids = std::shared_ptr<const std::vector<std::string>>;
-
-/// Asks for the newest readable messages above `after` and up to `last` that
-/// mention `uid` or all members.
-/// Shape: the response has each message once, and the newest one first.
-struct fetch_mentions {
-  static constexpr std::size_t messages_max = 10;
-
-  channel_key channel;
-  std::string uid;
-  message_seq after = 0;
-  message_seq last = 0;
-  reply_ptr<std::vector<keyed::mention_row>> answer;
-  /// The messages of these senders are left out.
-  blocked_uids blocked = {};
-};
-
 inline data_owner owner_of(const fetch_reactions& x) {
   return data_owner::channel(x.channel);
 }
@@ -162,10 +142,6 @@ inline data_owner owner_of(const fetch_changed_totals& x) {
 
 /// The readers' own groups are read as far as this node has applied them.
 inline data_owner owner_of(const fetch_reaction_news& x) {
-  return data_owner::channel(x.channel);
-}
-
-inline data_owner owner_of(const fetch_mentions& x) {
   return data_owner::channel(x.channel);
 }
 

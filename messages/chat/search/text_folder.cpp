@@ -1,12 +1,12 @@
 #include "messages/chat/search/text_folder.hpp"
 
-#include "messages/chat/search/accents.hpp"
 #include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/json/json_text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <utf8proc.h>
 #include <utility>
@@ -175,6 +175,55 @@ std::span<const code_point> cluster::composed() {
 /// and Unicode changes none of them except the capitals.
 bool is_plain_character(code_point x) {
   return x < 0x80 || (x >= 0x4e00 && x <= 0x9fff);
+}
+
+struct typed_letter {
+  char32_t code;
+  std::string_view typed;
+};
+
+/// The Latin letters with a stroke, and the ligatures. Unicode does not
+/// decompose them.
+constexpr typed_letter typed_letters[]{
+  {U'æ', "ae"}, {U'ð', "d"}, {U'ø', "o"},  {U'þ', "th"}, {U'đ', "d"},
+  {U'ħ', "h"},  {U'ł', "l"}, {U'œ', "oe"}, {U'ŧ', "t"},
+};
+
+/// True for an accent that has no composed form with its letter, such as the
+/// stress mark of Russian, and for the vowel points of Hebrew.
+bool is_separate_accent(char32_t x) {
+  return (x >= 0x300 && x <= 0x36f)
+         || (x >= 0x591 && x <= 0x5c7
+             && utf8proc_category(static_cast<utf8proc_int32_t>(x))
+                  == UTF8PROC_CATEGORY_MN);
+}
+
+char32_t base_letter_of(char32_t x) {
+  std::array<utf8proc_int32_t, 4> parts{};
+  utf8proc_decompose_char(static_cast<utf8proc_int32_t>(x), parts.data(),
+                          parts.size(), UTF8PROC_DECOMPOSE, nullptr);
+  return static_cast<char32_t>(parts[0]);
+}
+
+/// Returns the ASCII letters that people type for `x`, or "" if `x` is an
+/// accent itself. Returns no value if `x` has no accent. In Japanese, Korean,
+/// Thai, the Indian scripts and the Cyrillic short i, a mark makes another
+/// letter, so it is no accent. A change of these rules needs a new
+/// `index_format`.
+/// Shape: `x` is from a folded and composed text.
+std::optional<std::string_view> unaccented(char32_t x) {
+  constexpr std::string_view ascii = "abcdefghijklmnopqrstuvwxyz";
+  if (is_separate_accent(x))
+    return "";
+  if ((x < 0xc0 || x > 0x24f) && (x < 0x1e00 || x > 0x1eff))
+    return std::nullopt;
+  const auto base = base_letter_of(x);
+  if (base >= 'a' && base <= 'z')
+    return ascii.substr(base - 'a', 1);
+  const auto* at = std::ranges::find(typed_letters, base, &typed_letter::code);
+  if (at == std::end(typed_letters))
+    return std::nullopt;
+  return at->typed;
 }
 
 } // namespace

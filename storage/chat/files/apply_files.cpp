@@ -44,9 +44,9 @@ result<bool> has_version(state& in, channel& of, message_seq seq,
                          std::uint32_t version) {
   if (seq <= of.row.removed_to || seq > of.head.last_seq)
     return false;
-  const auto ended = expired_seqs{in.rows(), of.row}.contains(seq);
-  if (!ended || *ended)
-    return ended ? result<bool>{false} : ended;
+  TRY(ended, expired_seqs{in.rows(), of.row}.contains(seq));
+  if (ended)
+    return false;
   TRY(revised, in.rows().find<revision_row>(of.row.chan_no, seq));
   return (revised ? revised->version : 0) == version;
 }

@@ -91,7 +91,7 @@ result<std::vector<std::string>> barred_and_silenced(state& in,
   auto bars = in.rows().list(rows_with<keyed::barred_row>(group.key));
   auto denied = members_after(in.rows(), group.chan_no, command::list::deny, "",
                               command::group_silence::silenced_max);
-  TRY(bars);
+  TRY(bars); // after both reads, to find all missing pages
   TRY(denied);
   std::vector<std::string> res;
   for (auto& x : *bars)
@@ -145,11 +145,12 @@ result<bool> has_unnamed_removal(state& in, const channel_key& group,
                                  const std::string& uid) {
   TRY(all, in.rows().list(rows_with<keyed::membership_row>(group, uid)));
   if (all.empty())
-    return result<bool>{false};
-  auto has_left = in.rows().has<keyed::own_move_row>(group, uid);
-  if (has_left && !*has_left && has_sanction_tables(in))
-    has_left = may_have_left_unnoted(in, group, all.back());
-  return has_left ? result<bool>{!*has_left} : has_left;
+    return false;
+  TRY(has_moved, in.rows().has<keyed::own_move_row>(group, uid));
+  if (has_moved || !has_sanction_tables(in))
+    return !has_moved;
+  TRY(has_left, may_have_left_unnoted(in, group, all.back()));
+  return !has_left;
 }
 
 result<maybe_sanction> exclusion_of(state& in, const channel_key& group,
@@ -159,7 +160,7 @@ result<maybe_sanction> exclusion_of(state& in, const channel_key& group,
   TRY(removed, named ? true : has_unnamed_removal(in, group, uid));
   const auto asked = in.rows().find<join_request_row>(group, uid);
   const auto kept = kept_row_of<keyed::kept_exclusion_row>(in, group, uid);
-  TRY(asked);
+  TRY(asked); // after both reads, to find all missing pages
   TRY(kept);
   const auto& old = *kept;
   if (removed || (old && !old->declined))

@@ -2,7 +2,6 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
-#include "messages/chat/conversations/inbox_mark_row.hpp"
 #include "messages/chat/groups/tables/group_labels_row.hpp"
 #include "messages/chat/groups/tables/join_row.hpp"
 #include "messages/chat/groups/tables/observer_row.hpp"
@@ -64,7 +63,7 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
   using command::list;
   const auto denied = is_on_list(in, of, list::deny, uid);
   const auto allowed = is_on_list(in, of, list::allow, uid);
-  TRY(denied);
+  TRY(denied); // after both reads, to find all missing pages
   TRY(allowed);
   person_view res{*denied, *allowed,
                   of.counts[static_cast<std::size_t>(list::allow)] != 0};
@@ -79,10 +78,10 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
 
 result<bool> has_roles(state& in, const channel_key& channel) {
   if (channel.type != channel_type::group)
-    TRY(by_user, in.rows().has<keyed::user_group_row>(channel));
+    return false;
+  TRY(by_user, in.rows().has<keyed::user_group_row>(channel));
   if (by_user || in.mark().feature_level < sixth_feature_level)
     return by_user;
-  return by_user;
   return in.rows().has<keyed::group_rules_row>(channel);
 }
 
@@ -218,49 +217,8 @@ result<void> add_last_claims(state& in, const channel_key& user,
   return {};
 }
 
-result<std::vector<conversation_view>>
-with_inbox_marks(state& in, const std::string& uid,
-                 std::vector<conversation_view> all) {
-  using keyed::inbox_mark_row;
-  if (all.empty() || in.mark().feature_level < sixth_feature_level)
-    return all;
-  auto next = all.begin();
-  const auto add = [&](row_values& values) {
-    const auto x = keyed::take_row<inbox_mark_row>(values);
-    next = std::ranges::lower_bound(next, all.end(), x.channel, {},
-                                    &conversation_view::channel);
-    if (next != all.end() && next->channel == x.channel) {
-      next->archived_until = x.archived_until;
-      next->unread_until = x.unread_until;
-    }
-    return next != all.end();
-  };
-  const auto range = rows_with<inbox_mark_row>(uid).from(all.front().channel);
-  TRY(in.rows().scan(range, add));
-  return all;
-}
-
 result<member_facts> view_of(const fetch_member_facts& what, state& of) {
   return member_facts_of(of, what.channel, what.uid);
-}
-
-result<std::vector<keyed::settings_row>> view_of(const fetch_settings& what,
-                                                 state& of) {
-  std::vector<keyed::settings_row> res;
-  // Most users have none, and each conversation sync asks.
-  TRY(some, of.rows().has<keyed::settings_row>(what.uid));
-  for (std::size_t i = 0; some && i < what.channels.size(); ++i) {
-    TRY(row, of.rows().find<keyed::settings_row>(what.uid, what.channels[i]));
-    if (row)
-      res.push_back(std::move(*row));
-  }
-  for (auto& x : res) {
-    if (x.draft.empty() || of.mark().feature_level < sixth_feature_level)
-      continue;
-    TRY(row, of.rows().find<keyed::draft_reply_row>(x.uid, x.channel));
-    x.draft_reply_seq = row.value_or(keyed::draft_reply_row{}).seq;
-  }
-  return res;
 }
 
 result<channel_event_page> view_of(const fetch_channel_events& what,

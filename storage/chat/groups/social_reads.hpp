@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-/// Reads user groups and conversation settings, for queries and for commands.
+/// Reads user groups, for queries and for commands.
 namespace jindou::storage {
 
 result<member_facts> member_facts_of(state& in, const channel_key& channel,
@@ -29,12 +29,6 @@ result<void> add_last_claims(state& in, const channel_key& user, user_view& to);
 /// Sets `never_seen` for a user who has no record.
 result<void> add_never_seen(state& in, std::string_view uid, user_view& to);
 
-/// Adds the archive and unread marks to a user's conversations, with one scan.
-/// Shape: `all` is sorted by channel.
-result<std::vector<conversation_view>>
-with_inbox_marks(state& in, const std::string& uid,
-                 std::vector<conversation_view> all);
-
 /// Returns the first `limit` members in the order of `fetch_successors`. Below
 /// feature level 4, only the time of the join and the uid decide.
 result<std::vector<successor_candidate>> successors_of(state& in,
@@ -45,8 +39,6 @@ result<std::vector<successor_candidate>> successors_of(state& in,
 result<std::vector<successor_candidate>> view_of(const fetch_successors& what,
                                                  state& of);
 result<member_facts> view_of(const fetch_member_facts& what, state& of);
-result<std::vector<keyed::settings_row>> view_of(const fetch_settings& what,
-                                                 state& of);
 result<channel_event_page> view_of(const fetch_channel_events& what, state& of);
 
 } // namespace jindou::storage

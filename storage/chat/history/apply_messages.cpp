@@ -3,6 +3,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/chat/conversations/apply_mentions.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/apply_group_erasure.hpp"
 #include "storage/chat/groups/rules/apply_notes.hpp"
@@ -11,7 +12,6 @@
 #include "storage/chat/history/apply_retention.hpp"
 #include "storage/chat/history/apply_revisions.hpp"
 #include "storage/chat/polls/poll_rules.hpp"
-#include "storage/chat/reactions/apply_reactions.hpp"
 #include "storage/chat/streams/stream_holders.hpp"
 #include "storage/chat/threads/card_rules.hpp"
 #include "storage/chat/threads/thread_rules.hpp"
@@ -155,8 +155,8 @@ errc why_not_stored(const state& in, const command::append_message& x,
 
 result<void> note_sender_of(state& in, channel& to,
                             const command::append_message& x) {
-  const auto noted = note_kept_unread(in, to, x);
-  return noted ? note_watcher_message(in, to.row, x.from_uid) : noted;
+  TRY(note_kept_unread(in, to, x));
+  return note_watcher_message(in, to.row, x.from_uid);
 }
 
 } // namespace
@@ -236,9 +236,9 @@ result<bool> applying::is_stored(channel& to, const command::append_message& x,
   dedupe_ring::candidates seqs;
   auto n = state_.ring().find(hash, seqs);
   for (std::size_t i = 0; i < n; ++i) {
-    auto same = is_same(to, x, seqs[i]);
-    if (!same || *same)
-      return same;
+    TRY(same, is_same(to, x, seqs[i]));
+    if (same)
+      return true;
   }
   return false;
 }

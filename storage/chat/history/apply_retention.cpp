@@ -25,8 +25,8 @@ void request_trim(cut_row& mark, raft::log_index to) {
 
 result<retention_view> retention_of(state& in, const channel_key& key) {
   auto own = control_value(in.rows(), policy_name(key));
-  TRY(of_type,
-      own ? control_value(in.rows(), policy_name({key.type, {}})) : own);
+  TRY(own);
+  TRY(of_type, control_value(in.rows(), policy_name({key.type, {}})));
   retention_view res{std::nullopt, policy_in(of_type.value_or(""))};
   if (!key.id.empty())
     res.own = policy_in(own->value_or(""));

@@ -2,11 +2,11 @@
 
 #include "messages/basics/try.hpp"
 #include "messages/chat/history/change_author_row.hpp"
+#include "storage/chat/conversations/apply_mentions.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/history/message_rows.hpp"
 #include "storage/chat/pins/apply_pins.hpp"
-#include "storage/chat/reactions/apply_reactions.hpp"
 #include "storage/chat/threads/card_rules.hpp"
 #include "storage/chat/threads/quote_rules.hpp"
 #include "storage/state/formats/deletion_mark.hpp"

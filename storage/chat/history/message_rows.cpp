@@ -150,8 +150,8 @@ result<bool> has_message(state& in, const channel_key& channel,
   auto* of = found;
   if (of == nullptr || seq <= of->row.hidden_to || seq > of->head.last_seq)
     return false;
-  auto gone = expired_seqs{in.rows(), of->row}.contains(seq);
-  return gone ? result<bool>{!*gone} : gone;
+  TRY(gone, expired_seqs{in.rows(), of->row}.contains(seq));
+  return !gone;
 }
 
 } // namespace jindou::storage

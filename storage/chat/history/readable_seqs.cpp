@@ -13,8 +13,8 @@ namespace jindou::storage {
 result<message_seq> readable_seqs::skip_expired(message_seq seq, bool upwards) {
   TRY(marked, expired_.contains(seq));
   if (marked) {
-    auto kept = expired_.kept_to(seq);
-    return kept ? expired_.nth_kept(*kept + (upwards ? 1 : 0)) : kept;
+    TRY(kept, expired_.kept_to(seq));
+    return expired_.nth_kept(kept + (upwards ? 1 : 0));
   }
   if (lifetimes_ == nullptr)
     return seq;
@@ -31,20 +31,20 @@ result<bool> readable_seqs::contains(message_seq seq) {
 
 result<message_seq> readable_seqs::newest(message_seq after, message_seq seq) {
   while (seq > after) {
-    auto next = skip_expired(seq, false);
-    if (!next || *next == seq)
-      return next;
-    seq = *next;
+    TRY(next, skip_expired(seq, false));
+    if (next == seq)
+      return seq;
+    seq = next;
   }
   return seq;
 }
 
 result<message_seq> readable_seqs::oldest(message_seq seq, message_seq last) {
   while (seq <= last) {
-    auto next = skip_expired(seq, true);
-    if (!next || *next == seq)
-      return next;
-    seq = *next;
+    TRY(next, skip_expired(seq, true));
+    if (next == seq)
+      return seq;
+    seq = next;
   }
   return seq;
 }
@@ -66,16 +66,16 @@ readable_seqs::count_by_lifetime(message_seq after, message_seq last,
 
 result<message_seq> readable_seqs::count(message_seq after, message_seq last) {
   TRY(part, count_by_lifetime(after, last, last - after));
-  auto all = expired_.kept_to(part.rest);
-  TRY(before, all ? expired_.kept_to(after) : all);
-  return part.count + *all - before;
+  TRY(all, expired_.kept_to(part.rest));
+  TRY(before, expired_.kept_to(after));
+  return part.count + all - before;
 }
 
 result<message_seq> readable_seqs::before_newest(message_seq last,
                                                  message_seq n) {
   TRY(part, count_by_lifetime(of_.row.hidden_to, last, n));
-  auto seq = expired_.last_kept(part.rest, n - part.count);
-  return seq ? newest(of_.row.hidden_to, *seq) : seq;
+  TRY(seq, expired_.last_kept(part.rest, n - part.count));
+  return newest(of_.row.hidden_to, seq);
 }
 
 result<message_seq> readable_seqs::count_quiet(message_seq after,
@@ -97,9 +97,9 @@ result<message_seq> readable_seqs::count_quiet(message_seq after,
 result<message_seq> readable_seqs::count_unread(message_seq after,
                                                 message_seq last,
                                                 const own_messages& own) {
-  const auto all = count(after, last);
-  const auto quiet = all ? count_quiet(after, last, own) : all;
-  return quiet ? *all - std::min(*all, *quiet) : quiet;
+  TRY(all, count(after, last));
+  TRY(quiet, count_quiet(after, last, own));
+  return all - std::min(all, quiet);
 }
 
 result<message_seq> readable_seqs::before_unread(message_seq last,
@@ -110,12 +110,12 @@ result<message_seq> readable_seqs::before_unread(message_seq last,
   line_runs lines{in_, of_.row, reader};
   auto res = before_newest(last, n);
   for (int i = 0; res && *res > of_.row.hidden_to && i < rounds_max; ++i) {
-    const auto missing = lines.count(*res, last);
-    if (!missing || *missing == 0)
-      return missing ? res : missing;
+    TRY(missing, lines.count(*res, last));
+    if (missing == 0)
+      return res;
     TRY(next, lines.skip_back(*res));
     last = next;
-    res = before_newest(last, *missing);
+    res = before_newest(last, missing);
   }
   return res;
 }

@@ -23,8 +23,9 @@ result<bool> still_receives(const fetch_retries::message& x, state& in) {
   TRY(observer, find_observer(in, found->row, x.uid));
   if (observer)
     return x.seq > observer->after_seq;
-  if (auto reads = takes_part(in, x.channel, found, x.uid); !reads || !*reads)
-    return reads;
+  TRY(reads, takes_part(in, x.channel, found, x.uid));
+  if (!reads)
+    return false;
   TRY(joined, joined_after(in, x.channel, x.uid));
   return x.seq > joined;
 }

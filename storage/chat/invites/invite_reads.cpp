@@ -53,7 +53,7 @@ result<void> add_applicant(state& in, const fetch_invites& what,
     return {};
   const auto found = exclusion_of(in, what.channel, what.uid, what.now);
   auto asked = in.rows().find<join_request_row>(what.channel, what.uid);
-  TRY(found);
+  TRY(found); // after both reads, to find all missing pages
   TRY(asked);
   const auto& exclusion = *found;
   to.is_barred = exclusion && prevents(*exclusion, policy::occasion::own_entry);

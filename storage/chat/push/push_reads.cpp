@@ -83,16 +83,16 @@ result<bool> has_finished_erasure(state& of, std::string_view uid) {
 /// A registration, a login or a token shows a new user. A `user_row` does not,
 /// because a logout writes one too.
 result<bool> is_erased_receiver(state& of, const std::string& uid) {
-  auto running = has_running_erasure(of.rows(), uid);
-  if (!running || *running)
-    return running;
+  TRY(running, has_running_erasure(of.rows(), uid));
+  if (running)
+    return true;
   // This lookup is cached, and spares most receivers the scan below.
   TRY(is_registered, of.rows().has<keyed::push_changes_row>(uid));
   if (is_registered)
-    return result<bool>{false};
-  auto finished = has_finished_erasure(of, uid);
-  if (!finished || !*finished)
-    return finished;
+    return false;
+  TRY(finished, has_finished_erasure(of, uid));
+  if (!finished)
+    return false;
   TRY(is_used, of.rows().has<keyed::last_seen_row>(uid));
   TRY(devices, of.rows().list(rows_with<device_row>(uid)));
   return !is_used && std::ranges::all_of(devices, [](const device_row& x) {

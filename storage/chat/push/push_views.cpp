@@ -5,6 +5,7 @@
 #include "messages/chat/push/push_tables.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/chat/conversations/listed_chats.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/chat/push/push_reads.hpp"

@@ -41,16 +41,4 @@ result<errc> objection_to_feedback(state& in, const channel_key& channel,
 result<std::uint32_t> take_reaction_number(state& in, raft::log_index index,
                                            const channel_key& channel);
 
-// These functions find no channel, so a pointer to one stays valid.
-
-/// Stores the mentions of a new or edited message, for the users who may read
-/// the channel. So invented uids cost no rows, and the export of a stranger
-/// does not name the channel.
-result<void> add_mentions(state& in, channel& of, message_seq seq,
-                          const command::append_message& x);
-
-/// Replaces the mentions of an edited message.
-result<void> replace_mentions(state& in, channel& of, message_seq seq,
-                              const command::append_message& x);
-
 } // namespace jindou::storage

@@ -3,11 +3,9 @@
 #include "messages/basics/try.hpp"
 #include "messages/chat/reactions/reaction_totals.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
-#include "storage/chat/history/revision_reads.hpp"
 #include "storage/chat/reactions/reaction_tally.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <string>
 #include <utility>
 
@@ -44,66 +42,6 @@ result<message_seq> add_reactions_of(state& of, const channel_key& channel,
   return next;
 }
 
-/// Adds the newest `limit` mentions of `uid` within the range of the query.
-result<void> add_mentions_of(state& of, const fetch_mentions& what,
-                             const std::string& uid, std::size_t limit,
-                             std::vector<keyed::mention_row>& to) {
-  using keyed::mention_row;
-  const auto range = rows_with<mention_row>(what.channel, uid)
-                       .from(mention_row::rank_of(what.last));
-  return of.rows().scan(range, [&](row_values& values) {
-    auto x = keyed::take_row<mention_row>(values);
-    if (x.seq <= what.after)
-      return false;
-    to.push_back(std::move(x));
-    return --limit > 0;
-  });
-}
-
-/// True if the user of the query has blocked the sender of a message.
-result<bool> is_from_blocked(const fetch_mentions& what, state& of,
-                             message_seq seq) {
-  if (!what.blocked)
-    return false;
-  TRY(in, of.channels().find(what.channel.type, what.channel.id));
-  TRY(rec, facts_record(of, *in, seq));
-  const auto message = command::decode_append(rec);
-  return message
-         && std::binary_search(what.blocked->begin(), what.blocked->end(),
-                               message->from_uid);
-}
-
-result<bool> omits_mention(const fetch_mentions& what, state& of,
-                           readable_seqs& readable, message_seq seq) {
-  TRY(shown, readable.contains(seq));
-  return shown ? is_from_blocked(what, of, seq) : true;
-}
-
-/// Considers `limit` mentions of the user, and as many of all members.
-result<std::vector<keyed::mention_row>>
-newest_mentions(const fetch_mentions& what, state& of, readable_seqs& readable,
-                std::size_t limit) {
-  using keyed::mention_row;
-  std::vector<mention_row> all;
-  for (const auto& uid : {what.uid, std::string{}})
-    TRY(add_mentions_of(of, what, uid, limit, all));
-  std::ranges::sort(all, std::greater{}, &mention_row::seq);
-  all.erase(std::ranges::unique(all, {}, &mention_row::seq).begin(), all.end());
-  // Beyond that, one of the two lists can lack rows.
-  all.resize(std::min(all.size(), limit));
-  std::vector<mention_row> res;
-  for (auto& x : all) {
-    TRY(omitted, omits_mention(what, of, readable, x.seq));
-    if (!omitted)
-      res.push_back(std::move(x));
-    if (res.size() == fetch_mentions::messages_max)
-      return res;
-  }
-  if (all.size() < limit || limit == passed_rows_max)
-    return res;
-  return newest_mentions(what, of, readable, passed_rows_max);
-}
-
 /// Adds the rows or the totals of the message `seq`. Returns the next sequence
 /// number that can have any. `tallied` remembers the next tallied message.
 result<message_seq> add_rows_or_totals(const fetch_reactions& what, state& of,
@@ -134,7 +72,7 @@ public:
                              auto add) {
     const auto numbers = reaction_state_of(state_, channel_);
     const auto found = state_.channels().find(channel_.type, channel_.id);
-    TRY(numbers);
+    TRY(numbers); // after both reads, to find all missing pages
     TRY(found);
     page.passed = page.latest = numbers->number;
     if (*found == nullptr || after == page.latest)
@@ -274,15 +212,6 @@ result<reaction_page> view_of(const fetch_changed_totals& what, state& of,
   return feed.read(
     what.after, rows_max, lifetimes, is_full,
     [&](const keyed::reaction_feed_row& x) { return feed.add_totals(x); });
-}
-
-result<std::vector<keyed::mention_row>>
-view_of(const fetch_mentions& what, state& of, message_lifetimes* lifetimes) {
-  TRY(found, of.channels().find(what.channel.type, what.channel.id));
-  if (found == nullptr)
-    return std::vector<keyed::mention_row>{};
-  readable_seqs readable{of, *found, lifetimes};
-  return newest_mentions(what, of, readable, fetch_mentions::messages_max);
 }
 
 } // namespace jindou::storage

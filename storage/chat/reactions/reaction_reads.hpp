@@ -4,9 +4,7 @@
 #include "storage/chat/history/message_lifetimes.hpp"
 #include "storage/state/state.hpp"
 
-#include <vector>
-
-/// Reads reactions and mentions.
+/// Reads reactions.
 namespace jindou::storage {
 
 /// Returns a row with zeros if the channel has had no reaction and no mention.
@@ -19,7 +17,5 @@ result<reaction_page> view_of(const fetch_reaction_feed& what, state& of,
                               message_lifetimes* lifetimes);
 result<reaction_page> view_of(const fetch_changed_totals& what, state& of,
                               message_lifetimes* lifetimes);
-result<std::vector<keyed::mention_row>>
-view_of(const fetch_mentions& what, state& of, message_lifetimes* lifetimes);
 
 } // namespace jindou::storage

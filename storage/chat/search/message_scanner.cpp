@@ -207,9 +207,9 @@ private:
     for (std::size_t n = 0, bytes = 0;
          n < slice_revisions_max && bytes < slice_bytes_max && !is_full();
          ++n) {
-      auto more = rows.step();
-      if (!more || !*more)
-        return more;
+      TRY(more, rows.step());
+      if (!more)
+        return false;
       at_ = {0, number_in(0), number_in(1)};
       // A tombstone has the id of its message, but no client message number.
       const auto rec

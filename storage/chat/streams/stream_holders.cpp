@@ -254,8 +254,7 @@ streams_name_for(state& in, const channel_row& of, const event_address& x) {
   TRY(shared, in.rows().has<stream_row>(of.chan_no, x.client_msg_no));
   auto other
     = shared ? found{} : name_of_likely_holder(in.rows(), of.chan_no, x);
-  if (!other)
-    return other;
+  TRY(other);
   if (!*other)
     return found{x.client_msg_no};
   if (x.reads)

@@ -338,9 +338,9 @@ sender_of_pressed_card(state& in, channel& of, message_seq press) {
   using maybe_uid = std::optional<std::string>;
   TRY(run, line_runs{in, of.row}.press_run_of(press));
   if (run.card_sender == 0)
-    return result<maybe_uid>{maybe_uid{}};
-  const auto own = sender_and_parent(in, of, press);
-  TRY(card, own ? sender_and_parent(in, of, own->second) : own);
+    return maybe_uid{};
+  TRY(own, sender_and_parent(in, of, press));
+  TRY(card, sender_and_parent(in, of, own.second));
   return maybe_uid{card.first == well_known::system_uid ? "" : card.first};
 }
 

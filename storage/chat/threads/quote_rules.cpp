@@ -35,8 +35,8 @@ result<bool> has_left(state& in, channel& of, message_seq seq) {
 /// Only a tombstone can show that the quote is of another message. A client in
 /// JavaScript can have rounded the id.
 result<bool> is_gone_parent(state& in, channel& of, const quoted_message& x) {
-  auto left = has_left(in, of, x.seq);
-  if (!left || !*left || x.id == 0 || x.seq <= of.row.hidden_to)
+  TRY(left, has_left(in, of, x.seq));
+  if (!left || x.id == 0 || x.seq <= of.row.hidden_to)
     return left;
   TRY(row, in.rows().find<revision_row>(of.row.chan_no, x.seq));
   return !row || static_cast<double>(row->id) == static_cast<double>(x.id);

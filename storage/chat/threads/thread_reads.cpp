@@ -107,9 +107,9 @@ private:
 result<bool> has_replies(state& in, const channel_key& channel) {
   if (in.mark().feature_level < seventh_feature_level)
     return false;
-  auto marked = has_feature_mark(in, channel);
-  if (!marked || !*marked)
-    return marked;
+  TRY(marked, has_feature_mark(in, channel));
+  if (!marked)
+    return false;
   return in.rows().has<keyed::reply_root_row>(channel);
 }
 

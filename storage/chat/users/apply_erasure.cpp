@@ -13,9 +13,9 @@ namespace {
 result<bool> has_lost_sender(state& in, channel& of, message_seq seq) {
   if (seq <= of.row.removed_to)
     return true;
-  auto gone = expired_seqs{in.rows(), of.row}.contains(seq);
-  if (!gone || !*gone)
-    return gone;
+  TRY(gone, expired_seqs{in.rows(), of.row}.contains(seq));
+  if (!gone)
+    return false;
   TRY(tombstone, in.rows().find<revision_row>(of.row.chan_no, seq));
   if (!tombstone)
     return true;

@@ -205,9 +205,9 @@ private:
     chan_no_ = found->row.chan_no;
     if (x_.check == pending_check::friend_listed)
       return in.rows().has<member_row>(chan_no_, list::allow, x_.uid);
-    const auto denied = is_shut_out(in, found->row, x_.uid);
-    if (!denied || *denied)
-      return denied ? result<bool>{false} : denied;
+    TRY(denied, is_shut_out(in, found->row, x_.uid));
+    if (denied)
+      return false;
     TRY(place, place_of_reader(in, found->row, x_.uid));
     if (x_.check == pending_check::subscriber_listed)
       return place.subscribed || place.observer;
@@ -225,7 +225,7 @@ private:
     auto& rows = find_(channel_)->rows();
     const auto imported = rows.has<moved_row>(chan_no_);
     const auto changes = rows.find<keyed::channel_change_row>(x_.channel);
-    TRY(imported);
+    TRY(imported); // after both reads, to find all missing pages
     TRY(changes);
     return !*imported
            && changes->value_or(keyed::channel_change_row{}).members != 0;

@@ -3,6 +3,7 @@
 #include "messages/basics/try.hpp"
 #include "messages/chat/users/revocation.hpp"
 #include "messages/policy/attention.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/groups/sanction_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"

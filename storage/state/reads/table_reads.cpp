@@ -74,9 +74,9 @@ control_values_with(keyed_tables& in, std::string_view prefix) {
 }
 
 result<bool> has_running_erasure(keyed_tables& in, std::string_view uid) {
-  auto any = in.may_have_controls(running_erasure_prefix);
-  if (!any || !*any)
-    return any;
+  TRY(any, in.may_have_controls(running_erasure_prefix));
+  if (!any)
+    return false;
   TRY(own, control_values_with(in, std::string{running_erasure_prefix}
                                      + erasure_key(uid)));
   return !own.empty();

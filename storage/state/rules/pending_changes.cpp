@@ -36,11 +36,11 @@ result<bool> is_shut_out(state& in, const channel_row& of,
   constexpr auto deny = command::list::deny;
   if (of.counts[static_cast<std::size_t>(deny)] == 0)
     return false;
-  auto denied = in.rows().has<member_row>(of.chan_no, deny, uid);
-  if (!denied || !*denied || in.mark().feature_level < fifth_feature_level)
+  TRY(denied, in.rows().has<member_row>(of.chan_no, deny, uid));
+  if (!denied || in.mark().feature_level < fifth_feature_level)
     return denied;
-  const auto silenced = in.rows().has<keyed::silenced_member_row>(of.key, uid);
-  return silenced ? result<bool>{!*silenced} : silenced;
+  TRY(silenced, in.rows().has<keyed::silenced_member_row>(of.key, uid));
+  return !silenced;
 }
 
 bool pending_changes::are_kept() const {

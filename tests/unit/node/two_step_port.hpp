@@ -3,6 +3,7 @@
 #include "actors/node_api/node_port.hpp"
 #include "actors/pools/channel/members/list_change.hpp"
 #include "messages/actors.hpp"
+#include "messages/chat/conversations/fetch_settings.hpp"
 #include "storage/chat/groups/group_reads.hpp"
 #include "storage/chat/groups/sanction_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"

@@ -2,6 +2,7 @@
 #include "messages/chat/pins/pin_tables.hpp"
 #include "messages/policy/attention.hpp"
 #include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/chat/users/scans/user_removal.hpp"
 #include "storage/state/reads/state_views.hpp"

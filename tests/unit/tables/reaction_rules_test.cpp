@@ -1,5 +1,6 @@
 #include "messages/chat/conversations/mentions.hpp"
 #include "storage/chat/conversations/catch_up_reads.hpp"
+#include "storage/chat/conversations/mention_reads.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
 #include "storage/chat/users/scans/user_removal.hpp"
 #include "tests/support/found_places.hpp"

@@ -1,3 +1,4 @@
+#include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/social_rules.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/chat/users/scans/user_removal.hpp"

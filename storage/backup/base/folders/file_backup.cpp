@@ -176,8 +176,9 @@ private:
     if (x.links_to_old()) {
       if (x.hold != nullptr && !is_unchanged(x))
         return false;
-      if (auto done = link(*x.old, x.key); !done || *done)
-        return done;
+      TRY(linked, link(*x.old, x.key));
+      if (linked)
+        return true;
     }
     return copy(source_of(x), x.key, x.old->sum);
   }
@@ -202,10 +203,12 @@ private:
   result<bool> take_from_earlier(const wanted_file& x) {
     for (auto old = x.old; old;
          old = earlier_.find(x.key, old->sum.bytes, old->rank + 1)) {
-      if (auto done = link(*old, x.key); !done || *done)
-        return done;
-      if (auto done = copy(old->path, x.key, old->sum); !done || *done)
-        return done;
+      TRY(linked, link(*old, x.key));
+      if (linked)
+        return true;
+      TRY(copied, copy(old->path, x.key, old->sum));
+      if (copied)
+        return true;
     }
     return false;
   }

@@ -96,11 +96,10 @@ result<void> repair_file(const std::string& backup_dir,
   // A copy with a few wrong bytes is better than none.
   TRY(read_original(original, x.sum, {}));
   TRY(target, open_emptied(copy_files_path(backup_dir) + '/' + x.key));
-  auto done
-    = read_original(original, x.sum, [&](byte_span some, std::uint64_t) {
-        return target.write(some);
-      });
-  return done ? target.sync() : done;
+  TRY(read_original(original, x.sum, [&](byte_span some, std::uint64_t) {
+    return target.write(some);
+  }));
+  return target.sync();
 }
 
 } // namespace jindou::storage

@@ -93,14 +93,14 @@ result<std::string> archive::get_after(const std::string& name,
 }
 
 result<void> archive::remove(const std::string& name) {
-  const auto goes_on = check_cancelled();
-  return goes_on ? store_->remove(name) : goes_on;
+  TRY(check_cancelled());
+  return store_->remove(name);
 }
 
 result<void> archive::list(const std::string& folder,
                            const object_store::visitor& each) {
-  const auto goes_on = check_cancelled();
-  return goes_on ? store_->list(folder, each) : goes_on;
+  TRY(check_cancelled());
+  return store_->list(folder, each);
 }
 
 result<void> archive::check_cancelled() const {

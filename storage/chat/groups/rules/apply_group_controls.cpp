@@ -1,5 +1,6 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/chat/groups/tables/group_labels_row.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "messages/policy/audience.hpp"
 #include "messages/tables/feature_rows.hpp"
@@ -191,9 +192,9 @@ result<void> social_rules::on(const command::flags_put& x) {
   using keyed::slow_mode_row;
   TRY(by, member_facts_of(state_, x.channel, x.by));
   REFUSE_IF(objection_to(x, by));
-  auto made = lists_.on(command::channel_put{x.channel, bits::exists, true});
-  if (!made || res_.error != errc::none)
-    return made;
+  TRY(lists_.on(command::channel_put{x.channel, bits::exists, true}));
+  if (res_.error != errc::none)
+    return {};
   TRY(found, state_.channels().find(x.channel.type, x.channel.id));
   const auto before = found->row.flags;
   const auto seconds = x.slow_seconds.value_or(by.slow_seconds);
@@ -234,6 +235,30 @@ result<void> social_rules::on(const command::group_rules_put& x) {
     return refuse(e);
   state_.rows().put(keyed::group_rules_row{x.channel, rules});
   res_.changed = 1;
+  TRY(marks_.profile(x.channel));
+  return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
+}
+
+result<void> social_rules::on(const command::labels_put& x) {
+  using keyed::group_labels_row;
+  TRY(group, member_facts_of(state_, x.channel, {}));
+  TRY(old, labels_of(state_.rows(), x.channel));
+  if (!group.user_group && !group.takes_roles)
+    return refuse(errc::unsupported);
+  if (x.labels == old)
+    return {};
+  TRY((table_rules{state_, head_, res_}.on(
+    keyed::put_row(group_labels_row{x.channel, x.labels}))));
+  if (res_.error != errc::none)
+    return {};
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  auto& flags = found->row.flags;
+  flags |= command::channel_flags::labelled;
+  if (x.labels.empty()) {
+    flags &= ~command::channel_flags::labelled;
+    state_.rows().drop<group_labels_row>(x.channel);
+  }
+  state_.channels().touch(*found);
   TRY(marks_.profile(x.channel));
   return add_event({.channel = x.channel, .kind = "settings_changed"}, {});
 }

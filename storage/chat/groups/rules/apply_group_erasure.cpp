@@ -69,9 +69,9 @@ result<void> group_erasure_rules::begin_generation(channel& of) {
   const auto job = start_of_group_erasure(row.key.id, generation);
   put_control(state_.rows(), job.name, job.value);
   // The members get their notices when the job deletes their conversations.
-  auto marked = marks_.profile(row.key);
-  marked = marked ? raise_version(state_, head_, row.key) : marked;
-  return marked ? marks_.removal(row.key, {}) : marked;
+  TRY(marks_.profile(row.key));
+  TRY(raise_version(state_, head_, row.key));
+  return marks_.removal(row.key, {});
 }
 
 result<void> group_erasure_rules::on(const command::group_erase_end& x) {

@@ -229,8 +229,8 @@ result<bool> has_ticket(state& in, const channel_row& ticket,
   const auto reads = place.subscribed || place.observer;
   if (!reads || !notes_obey_deny_list(in))
     return reads;
-  const auto shut_out = is_shut_out(in, ticket, uid);
-  return shut_out ? result<bool>{!*shut_out} : shut_out;
+  TRY(shut_out, is_shut_out(in, ticket, uid));
+  return !shut_out;
 }
 
 } // namespace

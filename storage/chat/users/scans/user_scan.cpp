@@ -71,10 +71,11 @@ result<bool> scanned_store::has_compacted(group_id group,
   TRY(held);
   TRY(saved_index(group));
   const auto& mark = history.checkpoint();
-  if (mark.feature_level >= ninth_feature_level)
-    if (const auto waits = tables.keyed().has_journal_to(mark.rep, index);
-        !waits || *waits)
-      return waits ? result<bool>{false} : waits;
+  if (mark.feature_level >= ninth_feature_level) {
+    TRY(waits, tables.keyed().has_journal_to(mark.rep, index));
+    if (waits)
+      return false;
+  }
   compacted[group] = mark.rep;
   return true;
 }
@@ -87,8 +88,7 @@ bool is_chat_of(const channel_key& x, std::string_view uid) {
 }
 
 result<void> user_scan::step(const std::function<void()>& work) {
-  const auto held = store_.tables.hold();
-  TRY(held);
+  TRY(held, store_.tables.hold());
   TRY(store_.saved_index(group_));
   // The rows that the scan must find can be in the new replica's row journal.
   if (const auto i = store_.compacted.find(group_);
@@ -103,8 +103,8 @@ result<void> user_scan::step(const std::function<void()>& work) {
     has_journal_ = false;
   }
   work();
-  if (!outcome_ || !store_.history.outcome())
-    return outcome_ ? store_.history.outcome() : outcome_;
+  TRY(outcome_);
+  TRY(store_.history.outcome());
   return held.commit();
 }
 

@@ -7,6 +7,8 @@
 #include "storage/chat/conversations/catch_up_reads.hpp"
 #include "storage/chat/conversations/chat_candidates.hpp"
 #include "storage/chat/conversations/listed_chats.hpp"
+#include "storage/chat/conversations/mention_reads.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/files/file_reads.hpp"
 #include "storage/chat/groups/group_reads.hpp"
 #include "storage/chat/groups/rules/watcher_chats.hpp"
