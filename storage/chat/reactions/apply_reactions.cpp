@@ -1,6 +1,7 @@
 #include "storage/chat/reactions/apply_reactions.hpp"
 
 #include "messages/basics/try.hpp"
+#include "messages/policy/read_rule.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/history/message_rows.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
