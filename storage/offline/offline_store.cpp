@@ -29,8 +29,7 @@ result<connection> open_unchanged(const std::string& dir) {
     {.path = path,
      .read_only = true,
      .immutable = !std::filesystem::exists(path + "-wal", code)});
-  if (!db)
-    return db;
+  TRY(db);
   TRY(db->run("BEGIN"));
   TRY(format, schema::check(*db));
   if (format == 0)
@@ -60,13 +59,9 @@ offline_store::open(const std::string& dir, duplicate_window window,
 result<void> offline_store::read(duplicate_window window) {
   for (auto step : {read_identity, read_replicas, read_cuts, read_tails})
     TRY(step(db_, report_));
-  for (auto& x : report_.replicas) {
-    auto done = load(x, window);
-    if (!done)
-      done = bear("group " + std::to_string(x.row.group), done.error());
-    if (!done)
-      return done;
-  }
+  for (auto& x : report_.replicas)
+    if (const auto done = load(x, window); !done)
+      TRY(bear("group " + std::to_string(x.row.group), done.error()));
   return {};
 }
 
@@ -77,7 +72,8 @@ result<void> offline_store::salvage(replica_store& x) {
   auto last = tables_.last_channel(x.rep());
   x.mark().cut_no = UINT64_MAX;
   x.mark().next_chan = last ? *last + 1 : 1;
-  return last ? x.channels().load() : last.error();
+  TRY(last);
+  return x.channels().load();
 }
 
 result<void> offline_store::load(replica_start& x, duplicate_window window) {
@@ -132,10 +128,11 @@ result<void> offline_store::visit(replica_store& in, chan_t no,
 }
 
 result<bool> offline_store::has_users_or_channels() {
-  for (auto& [group, x] : replicas_)
-    if (auto any = x.rows().has<user_row>();
-        !any || *any || x.mark().next_chan > 1)
-      return any ? result<bool>{true} : any;
+  for (auto& [group, x] : replicas_) {
+    TRY(any, x.rows().has<user_row>());
+    if (any || x.mark().next_chan > 1)
+      return true;
+  }
   TRY(stored, db_.number("SELECT EXISTS (SELECT 1 FROM user)"));
   return stored != 0;
 }

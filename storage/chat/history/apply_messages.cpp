@@ -3,6 +3,7 @@
 #include "messages/basics/mutant.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/wire/frame.hpp"
+#include "storage/chat/conversations/apply_mentions.hpp"
 #include "storage/chat/files/file_holds.hpp"
 #include "storage/chat/groups/rules/apply_group_erasure.hpp"
 #include "storage/chat/groups/rules/apply_notes.hpp"
@@ -11,7 +12,6 @@
 #include "storage/chat/history/apply_retention.hpp"
 #include "storage/chat/history/apply_revisions.hpp"
 #include "storage/chat/polls/poll_rules.hpp"
-#include "storage/chat/reactions/apply_reactions.hpp"
 #include "storage/chat/streams/stream_holders.hpp"
 #include "storage/chat/threads/card_rules.hpp"
 #include "storage/chat/threads/thread_rules.hpp"
@@ -110,10 +110,10 @@ result<void> note_lifetime(state& in, raft::log_index index, channel& to,
     return {};
   to.row.flags |= has_lifetimes;
   in.channels().touch(to);
-  const auto first = control_value(in.rows(), first_lifetime_name);
-  if (first && !*first)
+  TRY(first, control_value(in.rows(), first_lifetime_name));
+  if (!first)
     put_control(in.rows(), first_lifetime_name, std::to_string(index));
-  return first ? result<void>{} : first.error();
+  return {};
 }
 
 /// Stores the mentions, the thread and the files of the channel's last message,
@@ -155,8 +155,8 @@ errc why_not_stored(const state& in, const command::append_message& x,
 
 result<void> note_sender_of(state& in, channel& to,
                             const command::append_message& x) {
-  const auto noted = note_kept_unread(in, to, x);
-  return noted ? note_watcher_message(in, to.row, x.from_uid) : noted;
+  TRY(note_kept_unread(in, to, x));
+  return note_watcher_message(in, to.row, x.from_uid);
 }
 
 } // namespace
@@ -236,9 +236,9 @@ result<bool> applying::is_stored(channel& to, const command::append_message& x,
   dedupe_ring::candidates seqs;
   auto n = state_.ring().find(hash, seqs);
   for (std::size_t i = 0; i < n; ++i) {
-    auto same = is_same(to, x, seqs[i]);
-    if (!same || *same)
-      return same;
+    TRY(same, is_same(to, x, seqs[i]));
+    if (same)
+      return true;
   }
   return false;
 }
@@ -250,9 +250,9 @@ result<bool> applying::is_same(channel& to, const command::append_message& x,
                                message_seq seq) {
   if (seq < to.head.first_seq || seq > to.head.last_seq)
     return false; // of another channel with the same hash
-  if (const auto last = last_erasure_of(state_, to.row);
-      !last || seq <= last->to_seq)
-    return last ? result<bool>{false} : last.error();
+  TRY(last, last_erasure_of(state_, to.row));
+  if (seq <= last.to_seq)
+    return false;
   TRY(expired, expired_seqs{state_.rows(), to.row}.contains(seq));
   TRY(revised, state_.rows().find<revision_row>(to.row.chan_no, seq));
   // Whether its row is still there differs from node to node.

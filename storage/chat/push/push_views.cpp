@@ -5,6 +5,7 @@
 #include "messages/chat/push/push_tables.hpp"
 #include "messages/chat/reactions/reaction_tables.hpp"
 #include "storage/chat/conversations/listed_chats.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/groups/observer_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/chat/push/push_reads.hpp"
@@ -30,10 +31,10 @@ result<void> add_registrations(const push_question& x, state& of,
 result<void> add_receiver_facts(const push_question& x, state& of,
                                 push_facts& to) {
   TRY(chat, of.rows().find<conversation_row>(x.uid, x.channel));
-  if (const auto& row = chat) {
-    to.read_to = std::max(row->read_to, row->deleted_at);
-    to.deleted_to = row->deleted_at;
-    to.marked_ms = static_cast<std::int64_t>(row->updated);
+  if (chat) {
+    to.read_to = std::max(chat->read_to, chat->deleted_at);
+    to.deleted_to = chat->deleted_at;
+    to.marked_ms = static_cast<std::int64_t>(chat->updated);
   }
   TRY(muted, has_muted(of, x.uid, x.channel));
   to.muted = muted;

@@ -1,11 +1,9 @@
 #include "storage/chat/reactions/apply_reactions.hpp"
 
 #include "messages/basics/try.hpp"
-#include "messages/chat/conversations/mentions.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/history/message_rows.hpp"
-#include "storage/chat/marks/mark_reads.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
 #include "storage/chat/reactions/reaction_tally.hpp"
 
@@ -25,31 +23,6 @@ void put_reaction(keyed_tables& rows, const keyed::reaction_row& x) {
   rows.put(x);
   rows.put(
     keyed::reaction_feed_row{x.channel, x.number, x.seq, x.removed, x.uid});
-}
-
-result<void> raise_last_mention(state& in, const channel_key& channel,
-                                message_seq seq) {
-  TRY(row, reaction_state_of(in, channel));
-  if (seq > row.last_mention) {
-    row.last_mention = seq;
-    in.rows().put(row);
-  }
-  return {};
-}
-
-result<void> drop_mentions(keyed_tables& rows, const channel_key& channel,
-                           message_seq first, message_seq last) {
-  using keyed::mention_row;
-  using keyed::mentioned_user_row;
-  TRY(all,
-      rows_up_to(
-        rows, rows_with<mentioned_user_row>(channel).from(first, std::string{}),
-        last));
-  for (const auto& x : all) {
-    rows.drop<mention_row>(channel, x.uid, mention_row::rank_of(x.seq));
-    rows.drop<mentioned_user_row>(channel, x.seq, x.uid);
-  }
-  return {};
 }
 
 result<void> drop_reactions_of(state& in, const channel_key& channel,
@@ -138,8 +111,8 @@ result<void> reaction_rules::count(const reaction& x, int more) {
 /// and its number.
 result<void> reaction_rules::note_without_user(const reaction& change) {
   TRY(earlier, find(change.channel, change.seq, {}));
-  if (const auto& x = earlier)
-    drop_reaction(state_.rows(), *x);
+  if (earlier)
+    drop_reaction(state_.rows(), *earlier);
   put_reaction(state_.rows(), {.channel = change.channel,
                                .seq = change.seq,
                                .removed = true,
@@ -156,13 +129,14 @@ result<void> reaction_rules::tally(const maybe_reaction& old, const reaction& x,
   if (!x.removed)
     state_.rows().put(x);
   if (!is_tallied) {
-    auto done = totals.begin();
-    return done ? note_without_user(x) : done;
+    TRY(totals.begin());
+    return note_without_user(x);
   }
-  auto done = x.removed ? result<void>{} : totals.add(x.emoji, 1);
-  if (done && old && !old->removed)
-    done = totals.add(old->emoji, -1);
-  return done ? note_without_user(x) : done;
+  if (!x.removed)
+    TRY(totals.add(x.emoji, 1));
+  if (old && !old->removed)
+    TRY(totals.add(old->emoji, -1));
+  return note_without_user(x);
 }
 
 /// Stores `x` with the next reaction number.
@@ -170,10 +144,10 @@ result<void> reaction_rules::replace(const maybe_reaction& old, reaction x) {
   const reaction_tally totals{state_, x.channel, x.seq};
   const auto more
     = static_cast<int>(!x.removed) - static_cast<int>(old && !old->removed);
-  const auto users = users_of(x);
-  TRY(tallied, users ? totals.is_tallied() : users.error());
+  TRY(users, users_of(x));
+  TRY(tallied, totals.is_tallied());
   const auto overflows
-    = more > 0 && *users >= keyed::reaction_count_row::listed_max;
+    = more > 0 && users >= keyed::reaction_count_row::listed_max;
   if (overflows && !totals.is_possible())
     return refuse(errc::too_large);
   TRY(number, take_reaction_number(state_, head_.index, x.channel));
@@ -211,8 +185,9 @@ result<void> reaction_rules::remove(const reaction& x) {
     return {};
   reaction_tally totals{state_, x.channel, x.seq};
   TRY(tallied, totals.is_tallied());
-  auto done = tallied ? totals.add(x.emoji, -1) : result<void>{};
-  return done ? count(x, -1) : done;
+  if (tallied)
+    TRY(totals.add(x.emoji, -1));
+  return count(x, -1);
 }
 
 result<void> reaction_rules::on(const command::reaction_drop& x) {
@@ -234,32 +209,6 @@ result<void> reaction_rules::on(const command::reaction_drop& x) {
   return note_without_user(*old);
 }
 
-// -- mentions -----------------------------------------------------------------
-
-result<void> add_mentions(state& in, channel& of, message_seq seq,
-                          const command::append_message& x) {
-  using keyed::mention_row;
-  const auto& key = of.row.key;
-  auto has_rows = false;
-  for (const auto name : split_mentions(x.mentions)) {
-    const std::string uid{name};
-    TRY(counts, uid.empty() ? true : is_reader(in, key, &of, uid));
-    if (!counts)
-      continue;
-    in.rows().put(
-      mention_row{key, uid, mention_row::rank_of(seq), seq, x.message_id});
-    in.rows().put(keyed::mentioned_user_row{key, seq, uid});
-    has_rows = true;
-  }
-  return has_rows ? raise_last_mention(in, key, seq) : result<void>{};
-}
-
-result<void> replace_mentions(state& in, channel& of, message_seq seq,
-                              const command::append_message& x) {
-  auto done = drop_mentions(in.rows(), of.row.key, seq, seq);
-  return done ? add_mentions(in, of, seq, x) : done;
-}
-
 // -- the end of messages ------------------------------------------------------
 
 // A channel without a `reaction_state_row` has none of these rows. That row
@@ -278,22 +227,6 @@ result<void> drop_message_rows(table_tag<keyed::reaction_row>,
   rows.drop<keyed::reaction_row>(channel);
   rows.drop<keyed::reaction_feed_row>(channel);
   rows.drop<keyed::reaction_count_row>(channel);
-  return {};
-}
-
-result<void> drop_message_rows(table_tag<keyed::mentioned_user_row>,
-                               const leaving_messages& x) {
-  auto& rows = x.in.rows();
-  const auto& channel = x.of.row.key;
-  TRY(now, rows.find<keyed::reaction_state_row>(channel));
-  if (!now)
-    return {};
-  if (x.stage != message_stage::purge)
-    return now->last_mention >= x.first
-             ? drop_mentions(rows, channel, x.first, x.last)
-             : result<void>{};
-  rows.drop<keyed::mention_row>(channel);
-  rows.drop<keyed::mentioned_user_row>(channel);
   return {};
 }
 

@@ -67,13 +67,15 @@ result<raft::log_index> scanned_store::saved_index(group_id group) {
 
 result<bool> scanned_store::has_compacted(group_id group,
                                           raft::log_index index) {
-  TRY(tables.hold());
+  const auto held = tables.hold();
+  TRY(held);
   TRY(saved_index(group));
   const auto& mark = history.checkpoint();
-  if (mark.feature_level >= ninth_feature_level)
-    if (const auto waits = tables.keyed().has_journal_to(mark.rep, index);
-        !waits || *waits)
-      return waits ? result<bool>{false} : waits;
+  if (mark.feature_level >= ninth_feature_level) {
+    TRY(waits, tables.keyed().has_journal_to(mark.rep, index));
+    if (waits)
+      return false;
+  }
   compacted[group] = mark.rep;
   return true;
 }
@@ -101,8 +103,8 @@ result<void> user_scan::step(const std::function<void()>& work) {
     has_journal_ = false;
   }
   work();
-  if (!outcome_ || !store_.history.outcome())
-    return outcome_ ? store_.history.outcome() : outcome_;
+  TRY(outcome_);
+  TRY(store_.history.outcome());
   return held.commit();
 }
 
