@@ -77,6 +77,39 @@ findings in_all_documents(findings (*faults)(const source&)) {
   return all;
 }
 
+/// Returns the C++ blocks below a heading, up to the next heading.
+std::vector<std::string> code_below(const std::string& heading,
+                                    const std::string& text) {
+  std::vector<std::string> res;
+  auto is_below = false;
+  auto is_code = false;
+  for (const auto& line : lines_of(text)) {
+    if (contains(line, "```")) {
+      is_code = is_below && ends_with(line, "```cpp");
+      res.resize(res.size() + (is_code ? 1 : 0));
+    } else if (is_code) {
+      res.back() += line + "\n";
+    } else if (starts_with(line, "#")) {
+      is_below = line == heading;
+    }
+  }
+  return res;
+}
+
+std::string without_indent(const std::string& text) {
+  return std::regex_replace("\n" + text, std::regex{"\n +"}, "\n");
+}
+
+TEST(documents_test, shows_the_handler_that_a_test_runs) {
+  const auto blocks = code_below("### A handler of your own in a chain",
+                                 text_of("CONTRIBUTING.md"));
+  const auto tested = without_indent(
+    text_of("tests/unit/actors/pools/user/own_handler_test.cpp"));
+  ASSERT_EQ(blocks.size(), 2U) << "the handler, and the line that adds it";
+  for (const auto& x : blocks)
+    EXPECT_TRUE(!x.empty() && contains(tested, without_indent(x))) << x;
+}
+
 TEST(documents_test, names_only_files_that_exist) {
   auto all = in_all_documents(link_faults);
   EXPECT_TRUE(all.empty()) << joined(all);
