@@ -13,9 +13,9 @@ namespace jindou::tidy {
 namespace {
 
 bool may_know_levels(const std::string& path) {
-  constexpr std::array places{"storage/",         "cluster/",
-                              "messages/raft/",   "messages/log/",
-                              "messages/tables/", "tests/"};
+  constexpr std::array places{
+    "storage/",         "cluster/",          "messages/raft/", "messages/log/",
+    "messages/tables/", "messages/catalog/", "tests/"};
   return std::ranges::any_of(
     places, [&path](const char* x) { return starts_with(path, x); });
 }

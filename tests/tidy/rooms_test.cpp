@@ -84,7 +84,8 @@ const std::map<std::string, names> may_use{
   {"actors/basics/text", {"utf8proc.h"}},
   {"actors/basics/http_client", {"spdlog", "boost", "openssl", "curl"}},
   {"actors/buckets", {"spdlog", "openssl"}},
-  {"actors/chat", {"spdlog", "boost", "openssl", "nlohmann"}},
+  {"actors/chat", {"spdlog", "openssl"}},
+  {"actors/chat/files/transfers", {"spdlog", "boost", "openssl"}},
   {"actors/http", {"spdlog", "boost", "openssl", "prometheus"}},
   {"actors/http/api/client/openapi", {"nlohmann"}}, // edits a whole document
   {"actors", {"caf", "spdlog", "boost", "openssl", "nlohmann", "prometheus"}},

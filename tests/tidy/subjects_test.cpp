@@ -61,7 +61,8 @@ bool is_below(const std::string& path, const auto& prefixes) {
 bool declares_a_feature(const source& x) {
   return contains(x.text, "static constexpr traits declared{")
          || contains(x.text, ".id = feature_table(")
-         || contains(x.path, "/apply_") || ends_with(x.path, "_endpoints.cpp");
+         || (starts_with(x.path, "storage/") && contains(x.path, "/apply_"))
+         || ends_with(x.path, "_endpoints.cpp");
 }
 
 /// Says what is wrong with the place of a source of the product, or "".

@@ -36,7 +36,7 @@ const std::vector<word_rule> rules{
   {"boost::",
    place::code,
    {"actors/gateway/", "actors/basics/net/", "actors/basics/http_client/",
-    "actors/http/", "actors/node_api/",
+    "actors/http/", "actors/chat/files/transfers/", "actors/node_api/",
     "actors/services/supervision/mailbox_gate.", "apps/", "tests/"},
    "sockets and event loops belong to the gateway, HTTP and the node API"},
   {".spawn(",
