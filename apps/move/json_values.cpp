@@ -10,7 +10,7 @@ namespace jindou::moving {
 
 const json& field(const json& x, const char* name) {
   static const json none;
-  auto i = x.find(name);
+  auto i = x.find(std::string_view{name});
   return i == x.end() ? none : *i;
 }
 

@@ -110,12 +110,18 @@ waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
   co_return kept_ban;
 }
 
+fetch_named_values query_erasure_values(const node_call& call,
+                                        std::string_view prefix,
+                                        const std::string& uid) {
+  return {std::string{prefix} + erasure_key(uid),
+          call.group_of(data_owner::user(uid)),
+          {}};
+}
+
 waiting<result<std::vector<named_value>>>
 read_erasure_values(node_call& call, std::string_view prefix,
                     const std::string& uid) {
-  return call.read(fetch_named_values{std::string{prefix} + erasure_key(uid),
-                                      call.group_of(data_owner::user(uid)),
-                                      {}});
+  return call.read(query_erasure_values(call, prefix, uid));
 }
 
 waiting<result<std::optional<erasure_job>>> read_erasure_job(node_call& call,

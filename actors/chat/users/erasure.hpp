@@ -40,7 +40,13 @@ command::any jwt_revocation_of(const node_port& node, const std::string& uid,
 waiting<result<bool>> start_erasure(node_call& call, erasure_request request,
                                     erasure_setting node);
 
-/// Reads the values with `prefix` that the user's group stores of the erasure.
+/// Asks for the values with `prefix` that the user's group stores of the
+/// erasure.
+fetch_named_values query_erasure_values(const node_call& call,
+                                        std::string_view prefix,
+                                        const std::string& uid);
+
+/// Reads those values.
 waiting<result<std::vector<named_value>>>
 read_erasure_values(node_call& call, std::string_view prefix,
                     const std::string& uid);

@@ -2,11 +2,12 @@
 
 #include "storage/sorted_file.hpp"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <cstdint>
 #include <initializer_list>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 /// The items of a file after their check, as a `sorted_file` holds them. A
@@ -55,7 +56,7 @@ public:
   std::uint64_t count(std::string_view prefix);
 
 private:
-  std::unordered_map<std::size_t, std::uint8_t> marks_;
+  boost::unordered_flat_map<std::size_t, std::uint8_t> marks_;
 };
 
 /// Returns the key under which the message with this id has its marks.

@@ -54,6 +54,25 @@ staged_upload read_upload(item_fields& x, std::string_view address,
           x.count("original_width"), x.count("original_height")};
 }
 
+/// `rows` has the attachments and the mentioned uids.
+void check_size(item_fields& x, const std::string& text,
+                const std::string& rows) {
+  // Most messages are too short for both limits, also with escapes or keys.
+  if (text.size() + rows.size() < 1'000)
+    return;
+  // An upload that stays a link is in the text too, with three bytes for a
+  // space. The rest is for the ids and the quote.
+  constexpr std::size_t other_bytes_max = 16 << 10;
+  x.reject_if(wire::json_string(text).size() + (4 * rows.size())
+                  + other_bytes_max
+                > imported_message_bytes_max,
+              "the text and the attachments are too long for one message");
+  // A copy adds a key, and so can the quote of a reply.
+  constexpr std::size_t keys_max = 90;
+  x.reject_if(file_keys_in(text + rows, keys_max + 1).size() > keys_max,
+              "a message can name at most 90 files of jindou");
+}
+
 } // namespace
 
 std::string without_spaces(std::string_view address) {
@@ -115,17 +134,7 @@ std::vector<staged_upload> read_content(item_fields& x, staged_message& to,
   }
   for (const auto& uid : to.mentioned)
     rows += uid + ' ';
-  // An upload that stays a link is in the text too, with three bytes for a
-  // space. The rest is for the ids and the quote.
-  constexpr std::size_t other_bytes_max = 16 << 10;
-  x.reject_if(wire::json_string(to.text).size() + (4 * rows.size())
-                  + other_bytes_max
-                > imported_message_bytes_max,
-              "the text and the attachments are too long for one message");
-  // A copy adds a key, and so can the quote of a reply.
-  constexpr std::size_t keys_max = 90;
-  x.reject_if(file_keys_in(to.text + rows, keys_max + 1).size() > keys_max,
-              "a message can name at most 90 files of jindou");
+  check_size(x, to.text, rows);
   return res;
 }
 

@@ -64,6 +64,9 @@ imported_state_request parse_imported_state(json_fields& x) {
   }
   out.channels = read_stored_channels(x, "channels");
   out.histories = read_stored_channels(x, "histories");
+  out.uids = x.names("uids");
+  x.refuse_if(out.uids.size() > import_rows_max,
+              "one call takes at most 10000 uids");
   return out;
 }
 

@@ -23,6 +23,8 @@ struct imported_state_request {
   std::vector<expected_user> users;
   std::vector<channel_key> channels;
   std::vector<channel_key> histories;
+  /// The users who may have been erased.
+  std::vector<std::string> uids;
 };
 
 imported_state_request parse_imported_state(json_fields& x);

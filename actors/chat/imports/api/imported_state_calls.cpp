@@ -1,5 +1,6 @@
 #include "actors/chat/imports/api/imported_state_calls.hpp"
 
+#include "actors/chat/users/erasure.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/node_api/reads.hpp"
@@ -124,6 +125,21 @@ waiting<errc> append_histories(http_call& call,
   co_return errc::none;
 }
 
+waiting<errc> append_erased(http_call& call, std::span<const std::string> wave,
+                            std::string& out) {
+  std::vector<fetch_named_values> all;
+  for (const auto& uid : wave)
+    for (const auto prefix : {running_erasure_prefix, finished_erasure_prefix})
+      all.push_back(query_erasure_values(call, prefix, uid));
+  CO_TRY(found, co_await fetch_together(call, std::move(all)));
+  for (std::size_t i = 0; i < wave.size(); ++i)
+    if (!found[(2 * i) + 1].empty()
+        || !std::ranges::all_of(erasure_jobs_in(found[2 * i]),
+                                &erasure_job::is_leftover))
+      append_element(out, json_text(wave[i]));
+  co_return errc::none;
+}
+
 template <class T>
 waiting<errc> append_in_waves(http_call& call, const std::vector<T>& all,
                               waiting<errc> (*append)(http_call&,
@@ -155,6 +171,10 @@ read_imported_state(http_call& call, imported_state_request request) {
   if (e == errc::none)
     e = co_await append_in_waves(call, request.histories, append_histories,
                                  out);
+  if (e == errc::none && !request.uids.empty()) {
+    out += R"(],"erased_uids":[)";
+    e = co_await append_in_waves(call, request.uids, append_erased, out);
+  }
   if (e != errc::none)
     co_return e;
   CO_TRY(epoch, co_await read_epoch(call));

@@ -1,6 +1,5 @@
 #include "apps/move/file/merge/user_writer.hpp"
 
-#include "apps/exit_code.hpp"
 #include "apps/move/file/merge/profile_writer.hpp"
 #include "messages/basics/channel_id.hpp"
 
@@ -11,20 +10,17 @@ namespace {
 /// The node forgets an erasure after some thousand others, so the record keeps
 /// it too.
 void drop_erased_users(import_run& run, std::vector<staged_user>& all) {
-  std::vector<std::string> states(all.size(), "none");
-  run.node.in_parallel(all.size(), [&](api_client& client, std::size_t i) {
-    if (const auto x = client.post("/user/erase_status", {{"uid", all[i].id}}))
-      states[i] = text_in(*x, "state");
-    else
-      run.log.stop(exit_code::failed, x.error().text);
-  });
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const auto key = fact_key({"erased", all[i].id});
-    if (states[i] == "none" && !run.record.find(key))
+  auto uids = json::array();
+  for (const auto& x : all)
+    uids.push_back(x.id);
+  const auto state = run.node.ask("/import/state", {{"uids", uids}});
+  const auto erased = uids_in(field(state, "erased_uids"));
+  for (const auto& x : all) {
+    const auto key = fact_key({"erased", x.id});
+    if (!erased.contains(x.id) && !run.record.find(key))
       continue;
     run.ledger.note_written({{}, {key}});
-    run.stage.mark(stage_key(stage_kind::user, {all[i].id}),
-                   stage_mark::is_erased);
+    run.stage.mark(stage_key(stage_kind::user, {x.id}), stage_mark::is_erased);
     run.tally.leave_out("users whom the node has erased");
   }
   std::erase_if(all, [&run](const auto& x) { return run.is_erased(x.id); });
