@@ -53,18 +53,20 @@ async function historyOf(group, limit = 100) {
  * @param {import('./history.mjs').Turn[]} turns @param {AbortSignal} interrupt
  */
 async function stream(message, sent, turns, interrupt) {
-  let [text, sentMs] = ['', 0];
+  let [text, isReading] = ['', true];
   if (sent) await message.replace(sent);
+  // The visitor sees this step while the model thinks. Each call of a tool could be a further one.
+  await message.step('read', { title: 'Reading your question' });
   for await (text of ask(turns, [message.signal, interrupt])) {
     if (!text.startsWith(sent)) await message.replace((sent = placeholder));
     if (text.length > answerLengthMax) throw new LastingError('the answer is too long');
-    // The node writes each event to disk, so collect the pieces of a tenth of a second. Wait also
-    // for the rest of the handover word.
-    const waits = Date.now() - sentMs < 100 || handoverWord.startsWith(text.trim());
+    // Wait for the rest of the handover word.
+    const waits = handoverWord.startsWith(text.trim());
     // The word counts only at the end, because `</think>` can still follow it.
     if (waits || text === sent || text.includes(handoverWord)) continue;
+    if (isReading) await message.step('read', { state: 'done' });
     await message.replace(text);
-    [sent, sentMs] = [text, Date.now()];
+    [sent, isReading] = [text, false];
   }
   if (text.includes(handoverWord)) return false;
   if (!text.trim()) throw new LastingError('the answer is empty');
@@ -110,11 +112,13 @@ async function answer(chat, history, seq, interrupt) {
   const done = new AbortController();
   watchForStop(message, done.signal).catch(() => undefined);
   return stream(message, open ? placeholder : '', turns, interrupt)
-    .catch((error) => {
+    .catch(async (error) => {
       if (message.stopped || interrupt.aborted) return true;
       // An outage of the node is no reason for a handover.
       if (error instanceof JindouError && error.outcome !== 'final') throw error;
       console.error(`${chat}: the answer has failed: ${error.cause?.code ?? error.message}`);
+      // The next attempt reads the text from the history, so no piece may still be on its way.
+      await message.write('').catch(() => undefined);
       return error;
     })
     .finally(() => done.abort());

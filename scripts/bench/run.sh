@@ -25,6 +25,7 @@ chat            figures.sh       The mixed load of a chat service. V2=PROGRAM co
 crowd           figures.sh       70,000 users log in to a cluster at once
 large-store     figures.sh       The same jobs with 5 and with 50 million messages
 abuse           abuse.sh         Latency of normal users beside one who uses all limits
+answers         answers.sh       500 streamed answers at once, from the library to their readers
 backup-cost     backup-cost.sh   The whole product with and without the backup log and an off-site copy
 beside          beside.sh        One and three nodes beside WuKongIM v3. Needs V3=PROGRAM or OLD=FOLDER
 calls           calls.sh         Each call and command, on a small store and on one that is 100 times as large

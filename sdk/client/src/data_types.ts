@@ -11,6 +11,18 @@ export type Payload = Readonly<Record<string, unknown>>;
 
 export type StreamState = 'open' | 'closed' | 'error' | 'cancelled';
 
+export type StepState = 'running' | 'done' | 'failed' | 'cancelled';
+
+/** A step of a streamed answer, such as the call of a tool. */
+export interface Step {
+  readonly key: string;
+  /** Plain text. */
+  readonly title: string;
+  readonly state: StepState;
+  /** `text.slice(0, position)` is the text of the message before the step. */
+  readonly position: number;
+}
+
 /**
  * The message that a reply answers. Unless a timeline has loaded that message, the fields are only
  * what the sender of the reply claims. Show the result of `chat.message(id, seq)` instead.
@@ -187,6 +199,8 @@ export interface ChatMessage {
   readonly version: number;
   /** Only a streamed message has it. */
   readonly stream?: StreamState;
+  /** The steps of a streamed message in the order of their start, if it has some. */
+  readonly steps?: readonly Step[];
   /** The flags of the client protocol. A timeline has no message with the flag `command`. */
   readonly flags: Readonly<{
     setting: number;

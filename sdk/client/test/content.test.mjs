@@ -93,6 +93,45 @@ it('follows a stream, and asks the history after a gap and at its end', () => {
   assert.deepEqual([state.last.text, state.last.stream], ['one two three!', 'closed']);
 });
 
+const step = (title, state = 'running') => ({ kind: 'step', title, state });
+const stepEvent = (type, key, status, payload) =>
+  [`stream.${type}`, { message_idstr: '701', event_key: `step:${key}`, stream_status: status, payload }];
+const rowWith = (text, ...events) => row(1, '', { setting: 2, stream_data: base64(text), event_meta: { events } });
+const stepsIn = (x) => x.steps?.map((y) => `${y.key} ${y.title} ${y.state} ${y.position}`);
+
+it('follows steps, which are neither the text nor the end of their message', () => {
+  const { state, updates } = chatState();
+  state.report(conversation(0), true);
+  state.applyEvent(...stepEvent('snapshot', 'z', '', step('Z')));
+  state.receive(message(1, '', { setting: 2 }));
+  state.streams.mark(['701'], false);
+  state.applyEvent(...stepEvent('close', 'z', 'closed', { snapshot: step('Z', 'done') }));
+  assert.deepEqual([state.last.text, state.last.stream, stepsIn(state.last)], ['', 'open', ['z Z done 0']]);
+  state.applyEvent(...event(0, '你好'));
+  state.applyEvent(...stepEvent('snapshot', 'a', '', step('A')));
+  state.applyEvent(...event(6, '!'));
+  state.applyEvent(...stepEvent('error', 'a', 'error'));
+  const count = updates.length;
+  state.applyEvent(...stepEvent('snapshot', 'a', '', step('Late')));
+  state.applyEvent(...stepEvent('close', 'tool', 'closed', { snapshot: { kind: 'text', text: '{}' } }));
+  assert.deepEqual([state.last.text, stepsIn(state.last), state.streams.staleIds, updates.length],
+    ['你好!', ['z Z done 0', 'a A failed 2'], [], count]);
+});
+
+it('merges the steps of the history with newer events, and ends them with the message', () => {
+  const { state } = chatState();
+  const stored = (key, status, offset) => ({ event_key: `step:${key}`, status, snapshot: step(key), text_offset: offset });
+  state.report(conversation(0), true);
+  state.receive(message(1, '', { setting: 2 }));
+  state.applyEvent(...stepEvent('close', 'b', 'closed', { snapshot: step('b', 'done') }));
+  state.applyEvent(...stepEvent('snapshot', 'c', '', step('c')));
+  state.revise(state.read(rowWith('🚲 a', stored('a', 'open'), stored('b', 'open', 5), { event_key: 'tool', snapshot: { a: 1 } })));
+  assert.deepEqual(stepsIn(state.last), ['a a running 0', 'b b done 3', 'c c running 0']);
+  state.revise(state.read(rowWith('🚲 a', stored('a', 'open'), stored('b', 'closed', 5), { event_key: 'main', status: 'cancelled' })));
+  assert.deepEqual([state.last.stream, stepsIn(state.last)], ['cancelled', ['a a cancelled 0', 'b b done 3']]);
+  assert.equal(state.read({ ...rowWith('', stored('a', 'open')), is_deleted: 1 }).steps, undefined);
+});
+
 it('reports a stream from the history as open before its end, and an ended one not at all', () => {
   for (const [status, expected] of [['open', ['open']], ['closed', []]]) {
     const { state, updates } = chatState();

@@ -145,17 +145,18 @@ class Client[M: Mode](Part[M]):
 
     def stream(self, *, group: str | None = None, to: str | None = None, sender: str | None = None,
                idempotency_key: str | None = None, red_dot: bool = True, keep_unread: bool = False,
-               reply_to: Message | str | None = None,
-               stoppable_by: Iterable[str] | None = None) -> Stream[M]:
+               reply_to: Message | str | None = None, stoppable_by: Iterable[str] | None = None,
+               payload: Mapping[str, Any] | None = None) -> Stream[M]:
         """Returns a message whose text you write piece by piece. Use it in a `with` block.
 
         The users in `stoppable_by` may stop it. All members of the chat can read that list.
+        `payload` adds fields to the message, such as "mention".
         """
         # With an idempotency key, the same users in another order must give the same content.
         uids = [] if stoppable_by is None else sorted(uids_in("stoppable_by", stoppable_by))
-        payload = payload_of({"stoppable_by": uids} if uids else None, {"content": ""})
+        whole = payload_of(payload, {"content": "", **({"stoppable_by": uids} if uids else {})})
         return Stream(self._mode, self._nodes, Outgoing(
-            address_of(group, to, sender), payload, idempotency_key, red_dot, keep_unread,
+            address_of(group, to, sender), whole, idempotency_key, red_dot, keep_unread,
             parent=parent_of(reply_to, group, to, sender), is_stream=True))
 
     def resume_stream(self, message: Message) -> Stream[M]:
@@ -179,7 +180,7 @@ class Client[M: Mode](Part[M]):
         reader = {"login_uid": SYSTEM_UID, **reader_of(group, between)}
         # Tombstones are read too, so that each page says where the next one begins.
         fixed = {**reader, "include_deleted": 1, "peer_channel_id": 0,
-                 "event_summary_mode": "basic", "pull_mode": int(not newest_first)}
+                 "pull_mode": int(not newest_first)}
         start, end = count_or(0, "after", after), count_or(math.inf, "before", before)
         left = count_or(math.inf, "limit", limit)
         # The node counts a page back from its start, even if that is beyond the newest message.

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from ._channels import GROUP, PERSON, SYSTEM_UID, address_of
 from ._encoding import Json, object_in
 from ._polls import PollTotals, totals_of
+from ._steps import Step, steps_of
 
 PAGE_SIZE = 100
 STREAM_BIT = 2
@@ -48,6 +49,8 @@ class Message:
     """
     poll: PollTotals | None = None
     """The totals, if the message is a poll. A webhook does not have them."""
+    steps: list[Step] = field(default_factory=list)
+    """The steps of a streamed message, in the order of their start. A webhook has none."""
 
 
 def payload_in(row: Json) -> Json | None:
@@ -63,25 +66,27 @@ def message_of(row: Json) -> Message:
     content = (payload or {}).get("content")
     streamed = base64.b64decode(row.get("stream_data", "")).decode(errors="replace")
     text = streamed or (content if isinstance(content, str) else "")
+    # JSON can hold half of an emoji, which could not be encoded for a mail or a database.
+    text = "" if streamed == EMPTY_SNAPSHOT else text.encode(errors="replace").decode()
+    streams = row.get("event_meta", {}).get("events", [])
     return Message(
         id=row["message_idstr"],
         seq=row["message_seq"],
         group=row["channel_id"] if row["channel_type"] == GROUP else None,
         to=row["channel_id"] if row["channel_type"] == PERSON else None,
         sender=row["from_uid"] or None,
-        # JSON can hold half of an emoji, which could not be encoded for a mail or a database.
-        text="" if streamed == EMPTY_SNAPSHOT else text.encode(errors="replace").decode(),
+        text=text,
         payload=payload,
         time=time_of(row),
         idempotency_key=row["client_msg_no"],
         streaming=bool(row["setting"] & STREAM_BIT) and not row.get("end"),
-        stopped=any(x["event_key"] == "main" and x["status"] == "cancelled"
-                    for x in row.get("event_meta", {}).get("events", [])),
+        stopped=any(x["event_key"] == "main" and x["status"] == "cancelled" for x in streams),
         thread_root=row.get("thread_root_seq"),
         reply_count=row.get("reply_count", 0),
         notes_of=row.get("notes_of"),
         press_verdict=row.get("press_verdict"),
         poll=totals_of(row["poll"]) if "poll" in row else None,
+        steps=steps_of(streams, text),
         raw=row)
 
 

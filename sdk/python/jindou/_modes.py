@@ -9,6 +9,7 @@ import contextlib
 import functools
 import os
 import ssl
+import threading
 import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
@@ -17,6 +18,10 @@ from typing import Any, Concatenate, cast, overload
 import httpx
 
 from ._lanes import Lane, LaneName
+from ._timers import Timers
+
+type Job = Callable[[], Coroutine[Any, Any, None]]
+type Lock = contextlib.AbstractAsyncContextManager[None]
 
 
 def _client_options() -> dict[str, Any]:
@@ -25,12 +30,24 @@ def _client_options() -> dict[str, Any]:
             "limits": httpx.Limits(max_connections=None, max_keepalive_connections=None)}
 
 
+class _BlockingLock:
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+
+    async def __aenter__(self) -> None:
+        self._lock.acquire()
+
+    async def __aexit__(self, *_: object) -> None:
+        self._lock.release()
+
+
 class Sync:
     """The mode of `Jindou`."""
 
     def __init__(self) -> None:
         self._clients: dict[int, httpx.Client] = {}
         self._lanes: dict[tuple[int, LaneName], Lane] = {}
+        self._timers: dict[tuple[int, bool], Timers] = {}
 
     async def enter(self, name: LaneName, timeout: float) -> tuple[Lane, float]:
         """Waits for a turn, and returns its lane and the deadline of the call."""
@@ -67,6 +84,16 @@ class Sync:
     async def sleep(self, seconds: float) -> None:
         time.sleep(seconds)
 
+    def new_lock(self) -> Lock:
+        return _BlockingLock()
+
+    def later(self, seconds: float, job: Job, *, holds_process: bool) -> None:
+        """Runs a job in the background. The job must not raise an exception."""
+        # A forked worker has none of the threads of its parent.
+        key = os.getpid(), holds_process
+        timers = self._timers.get(key) or self._timers.setdefault(key, Timers(holds_process))
+        timers.add(seconds, lambda: finish(job()))
+
     async def close(self) -> None:
         if client := self._clients.pop(os.getpid(), None):
             client.close()
@@ -81,6 +108,8 @@ class _LoopState:
         # Each request has a client to itself. The pool of a shared one gets slow with many
         # requests, and a cancelled request can block it for good.
         self.idle: list[httpx.AsyncClient] = []
+        # An event loop holds its tasks only weakly.
+        self.tasks: set[asyncio.Task[None]] = set()
 
 
 async def _discard(client: httpx.AsyncClient) -> None:
@@ -130,6 +159,18 @@ class Async:
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
+
+    def new_lock(self) -> Lock:
+        return asyncio.Lock()
+
+    def later(self, seconds: float, job: Job, *, holds_process: bool) -> None:
+        """Runs a job in the background, unless the event loop ends first."""
+        def start() -> None:
+            tasks = self._state().tasks
+            tasks.add(task := asyncio.create_task(job()))
+            task.add_done_callback(tasks.discard)
+
+        asyncio.get_running_loop().call_later(seconds, start)
 
     async def close(self) -> None:
         idle = self._state().idle

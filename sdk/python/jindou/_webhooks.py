@@ -2,9 +2,9 @@ import hmac
 import inspect
 import re
 import time
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any
+from typing import Any, Literal
 
 from ._arguments import optional_text
 from ._channels import GROUP, PERSON
@@ -64,6 +64,16 @@ class Reminder:
 
 
 @dataclass(frozen=True)
+class FinishedStream:
+    """A streamed message has ended."""
+
+    message: Message
+    """It has the whole text, but no steps."""
+    status: Literal["closed", "error", "cancelled"]
+    cause: Literal["back_end", "stop", "timeout"]
+
+
+@dataclass(frozen=True)
 class WebhookEvent:
     name: str
     """Such as "msg.notify" or "msg.unread"."""
@@ -75,6 +85,8 @@ class WebhookEvent:
     """The body as the node has sent it."""
     polls: list[PollResult] | None = None
     """Only "poll.closed" has them."""
+    finished: list[FinishedStream] | None = None
+    """Only "msg.finished" has them."""
 
 
 def _chat_of(row: Json) -> UnreadChat:
@@ -90,6 +102,12 @@ def _chat_of(row: Json) -> UnreadChat:
         ) for x in row["messages"]])
 
 
+def _finished_of(row: Json) -> FinishedStream:
+    message = replace(message_of({**row, "setting": 0}), raw=row, text=row["text"],
+                      stopped=row["status"] == "cancelled")
+    return FinishedStream(message, row["status"], row["cause"])
+
+
 def _event_of(name: str, raw: Any) -> WebhookEvent:
     """The signature does not cover the name, so the body must fit it."""
     if name == "msg.notify" and isinstance(raw, list) and all(
@@ -103,7 +121,10 @@ def _event_of(name: str, raw: Any) -> WebhookEvent:
         return WebhookEvent(name, [], None, raw, [PollResult(
             x["counts"], x["voters"], True, x["message_idstr"],
             x["channel_id"] if x["channel_type"] == GROUP else None) for x in raw])
-    if name in ("msg.notify", "msg.unread", "poll.closed"):
+    if name == "msg.finished" and isinstance(raw, list) and all(
+            isinstance(x, dict) and "cause" in x and "text" in x for x in raw):
+        return WebhookEvent(name, [], None, raw, finished=[_finished_of(x) for x in raw])
+    if name in ("msg.notify", "msg.unread", "poll.closed", "msg.finished"):
         raise WebhookError(f"the body is not that of {name}")
     return WebhookEvent(name, [], None, raw)
 

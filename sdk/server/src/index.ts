@@ -38,9 +38,10 @@ export type { NewPoll, PollResult, PollTotals } from './polls.js';
 export type { Profile } from './profiles.js';
 export type { Choice } from './replies.js';
 export type { LineOptions, SendOptions } from './sending.js';
+export type { Step, StepOptions, StepState } from './steps.js';
 export type { ChatOfId, EditOptions } from './stored.js';
 export type { EraseOptions, ErasureState } from './users.js';
-export type { Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
+export type { FinishedStream, Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
 export type { WebhookEvent, WebhookHeaders, WebhookRequest } from './webhooks.js';
 export type { Contacts, Files, Groups, Invites, Stream, Users, Webhooks };
 
@@ -79,6 +80,8 @@ export interface CallOptions {
 export interface StreamOptions extends SendOptions {
   /** The users who may stop the stream. All members of the chat can read this list. */
   stoppableBy?: Iterable<string>;
+  /** Adds fields to the message, such as `mention`. */
+  payload?: Json;
 }
 
 /** Controls a node or a cluster of jindou through its manager API. */
@@ -153,10 +156,11 @@ export class Jindou {
 
   /** Sends an empty message, whose text you then write piece by piece. */
   async stream(options: Target & StreamOptions): Promise<Stream> {
-    checkKeys(options, [...sendKeys, 'stoppableBy']);
+    checkKeys(options, [...sendKeys, 'stoppableBy', 'payload']);
     // With an idempotency key, the same users in another order must give the same content.
     const uids = optionalUids('stoppableBy', options.stoppableBy)?.sort() ?? [];
-    const payload = payloadOf({ text: '', ...(uids[0] && { payload: { stoppable_by: uids } }) });
+    const own = payloadOf({ text: '', payload: options.payload });
+    const payload = { ...own, ...(uids[0] && { stoppable_by: uids }) };
     const { id, address } = await sendMessage(this.#nodes, options, payload, undefined, true);
     return new Stream(this.#nodes, address, { id, text: '', payload });
   }

@@ -3,6 +3,7 @@ import { type Channel, type Chat, groupType, personType, readerOf } from './chan
 import { systemUid, type Target } from './channels.js';
 import { isObject, type Json, objectIn, textInBase64 } from './encoding.js';
 import { type PollRow, type PollTotals, totalsOf } from './polls.js';
+import { type Step, stepsOf, type StreamRow } from './steps.js';
 import type { Nodes } from './transport.js';
 
 export interface Message {
@@ -25,6 +26,8 @@ export interface Message {
   streaming: boolean;
   /** True for a streamed message that has ended with the status `cancelled`. */
   stopped: boolean;
+  /** The steps of a streamed message, in the order of their start. A webhook has none. */
+  steps: Step[];
   /** For a reply, the `seq` of the root of its thread. A webhook does not have it. */
   threadRoot?: number;
   /** For the root of a thread, the number of its replies. */
@@ -62,7 +65,7 @@ export interface MessageRow extends Channel, Json {
   setting: number;
   stream_data?: string;
   end?: number;
-  event_meta?: { events?: { event_key: string; status: string }[] };
+  event_meta?: { events?: StreamRow[] };
   thread_root_seq?: number;
   reply_count?: number;
   notes_of?: string;
@@ -81,18 +84,21 @@ export function messageOf(row: MessageRow): Message {
   const payload = objectIn(textInBase64(row.payload));
   const streamed = textInBase64(row.stream_data);
   const content = typeof payload?.content === 'string' ? payload.content : '';
+  const text = streamed === emptySnapshot ? '' : streamed || content;
+  const streams = row.event_meta?.events ?? [];
   return {
     id: row.message_idstr,
     seq: row.message_seq,
     group: row.channel_type === groupType ? row.channel_id : undefined,
     to: row.channel_type === personType ? row.channel_id : undefined,
     sender: row.from_uid || undefined,
-    text: streamed === emptySnapshot ? '' : streamed || content,
+    text,
     payload,
     time: new Date(row.timestamp * 1000),
     idempotencyKey: row.client_msg_no,
     streaming: (row.setting & streamBit) !== 0 && !row.end,
-    stopped: row.event_meta?.events?.find((x) => x.event_key === 'main')?.status === 'cancelled',
+    stopped: streams.find((x) => x.event_key === 'main')?.status === 'cancelled',
+    steps: stepsOf(streams, text),
     threadRoot: row.thread_root_seq,
     replyCount: row.reply_count ?? 0,
     notesOf: row.notes_of,
@@ -123,7 +129,6 @@ export async function* history(nodes: Nodes, options: HistoryOptions): AsyncGene
   const pageFrom = (start: number, size: number) =>
     nodes.read<{ messages: MessageRow[]; more: number }>('/channel/messagesync', {
       ...fixed,
-      event_summary_mode: 'basic',
       start_message_seq: start,
       pull_mode: Number(!newestFirst),
       limit: size,

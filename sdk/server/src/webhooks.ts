@@ -16,8 +16,18 @@ export interface WebhookEvent {
   reminder?: Reminder;
   /** Only `poll.closed` has them. */
   polls?: PollResult[];
+  /** Only `msg.finished` has them. */
+  finished?: FinishedStream[];
   /** The body as the node has sent it. */
   raw: unknown;
+}
+
+/** A streamed message has ended. */
+export interface FinishedStream {
+  /** It has the whole text, but no steps. */
+  message: Message;
+  status: 'closed' | 'error' | 'cancelled';
+  cause: 'back_end' | 'stop' | 'timeout';
 }
 
 /** A user has messages that are still unread. */
@@ -77,6 +87,8 @@ interface ChatRow {
   messages: (MessageRow & { from_name: string; text: string; plain_text?: string })[];
 }
 
+type FinishedRow = MessageRow & Omit<FinishedStream, 'message'> & { text: string };
+
 const ageSecondsMax = 300;
 
 /** The node sends at most a few MiB. */
@@ -109,6 +121,12 @@ const resultOf = (x: MessageRow & PollRow): PollResult => ({
   ...totalsOf(x),
 });
 
+const finishedOf = (x: FinishedRow): FinishedStream => ({
+  message: { ...messageOf(x), text: x.text, streaming: false, stopped: x.status === 'cancelled' },
+  status: x.status,
+  cause: x.cause,
+});
+
 /** The signature does not cover the name, so the body must fit it. */
 function eventOf(name: string, raw: unknown): WebhookEvent {
   const isNew = (x: unknown) => isObject(x) && 'header' in x && !('device_id' in x);
@@ -122,7 +140,10 @@ function eventOf(name: string, raw: unknown): WebhookEvent {
   const isResult = (x: unknown) => isObject(x) && 'voters' in x;
   if (name === 'poll.closed' && Array.isArray(raw) && raw.every(isResult))
     return { name, messages: [], polls: (raw as (MessageRow & PollRow)[]).map(resultOf), raw };
-  if (['msg.notify', 'msg.unread', 'poll.closed'].includes(name))
+  const isFinished = (x: unknown) => isObject(x) && 'cause' in x && 'text' in x;
+  if (name === 'msg.finished' && Array.isArray(raw) && raw.every(isFinished))
+    return { name, messages: [], finished: (raw as FinishedRow[]).map(finishedOf), raw };
+  if (['msg.notify', 'msg.unread', 'poll.closed', 'msg.finished'].includes(name))
     throw new WebhookError(`the body is not that of ${name}`);
   return { name, messages: [], raw };
 }

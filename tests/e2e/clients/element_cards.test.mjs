@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { Jindou } from '../../../sdk/server/build/index.js';
 import { becomes } from '../support/chat_page.mjs';
 import { settleChats } from '../support/settle_chats.mjs';
 import { checkView, ShopSite } from '../support/shop_site.mjs';
@@ -185,6 +186,48 @@ test('only the named user can stop an answer, and its text stays for all', async
   await view.page.tap('.stop-answer');
   await tab.shows('[data-seq="2"]', 'The answer was stopped');
   await view.tab.lacks('.stop-answer');
+});
+
+/** Begins an answer in a new group, which is open in a tab. */
+async function answerFor(t, uid) {
+  const group = `steps-${uid}`;
+  await shop.group(group, uid, 'bot');
+  const tab = await shop.open(t, uid, `group="${group}"`);
+  const answer = await new Jindou(`http://${node.http}`, { token: node.token }).stream({ group, sender: 'bot', stoppableBy: [uid] });
+  await tab.shows('[data-stream=open]', 'writing');
+  const shows = (...expected) => becomes(() => tab.page.locator('.message :is(.text, [part=step])').evaluateAll((all) =>
+    all.map((x) => x.dataset.step ? `${x.firstChild.textContent}: ${x.lastChild.textContent}` : x.textContent.trim())
+      .filter(Boolean)), expected);
+  return { tab, answer, shows };
+}
+
+test('the steps of an answer are lines of plain text with their states', async (t) => {
+  const { tab, answer, shows } = await answerFor(t, 'gil');
+  await answer.step('a', { title: 'Searching <b>the</b> **wiki**' });
+  await shows('In progress: Searching <b>the</b> **wiki**');
+  await answer.step('a', { title: 'Searching the wiki', state: 'done' });
+  await answer.step('b', { title: 'Opening a page', state: 'failed' });
+  await answer.step('c', { title: 'Opening another page' });
+  await answer.write('I found three pages.');
+  await shows('Done: Searching the wiki', 'Failed: Opening a page', 'In progress: Opening another page', 'I found three pages.');
+  await tab.page.getByRole('button', { name: 'Stop' }).click();
+  await shows('Done: Searching the wiki', 'Failed: Opening a page', 'Stopped: Opening another page', 'I found three pages.');
+});
+
+test('a step stands at its position in the text, also for a late reader', async (t) => {
+  const { tab, answer, shows } = await answerFor(t, 'hal');
+  await answer.step('z', { title: 'Searching the wiki', state: 'done' });
+  await answer.write('I found **three** pages. 🚲');
+  await answer.step('m', { title: 'Opening the first page', state: 'failed' });
+  await answer.step('a', { title: 'Opening the second page' });
+  await answer.write('The shop opens at nine.');
+  const expected = (state) => ['Done: Searching the wiki', 'I found three pages. 🚲', 'Failed: Opening the first page',
+    `${state}: Opening the second page`, 'The shop opens at nine.'];
+  await shows(...expected('In progress'));
+  await checkView(tab, 'steps');
+  await answer.close();
+  await tab.page.reload();
+  await shows(...expected('Done'));
 });
 
 test('a line in a one-to-one chat belongs to neither user, and a hidden one is still read', async (t) => {

@@ -145,11 +145,13 @@ it('streams an answer into the pop-up, and hands over to an inbox that names eac
   assert.deepEqual([url, key, body], ['/v1/chat/completions', 'Bearer the-key', { model: 'small',
     stream: true, messages: [{ role: 'system', content: readFileSync(join(example, 'prompt.txt'), 'utf8') },
       { role: 'user', content: 'When are you open?' }] }]);
+  await ann.shows('[data-step=running]', 'Reading your question');
   const rest = Buffer.from(lastPiece('9:00 to 18:00. 🚲'));
   const cut = rest.indexOf('🚲') + 1;
   response.write(`: a comment\n\n${piece(null)}${piece('From Monday to Saturday, ')}`);
   response.write(rest.subarray(0, cut));
   await ann.shows('.message', 'From Monday to Saturday,');
+  await ann.shows('[data-step=done]', 'Reading your question');
   response.end(rest.subarray(cut));
   await ann.endsWith('From Monday to Saturday, 9:00 to 18:00. 🚲');
 

@@ -45,7 +45,7 @@ const optionsOf = (chat, group = 'team') => [
   [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
   [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],
   [(x) => chat.send({ group, text: 'hi', ...x }), { group: 'id', ...content, ...sending }],
-  [(x) => chat.stream({ group, ...x }), { group: 'id', stoppableBy: 'list', ...sending }],
+  [(x) => chat.stream({ group, ...x }), { group: 'id', stoppableBy: 'list', payload: 'object', ...sending }],
   [(x) => chat.sendLine({ group, text: 'hi', ...x }), { group: 'id', text: 'id', unread: 'flag', idempotencyKey: 'optionalId' }],
   [(x) => chat.edit('7', { group, text: 'hi', ...x }), { ...where, ...content, keepPresses: 'flag' }],
   ...['recall', 'pin', 'unpin'].map((name) => [(x) => chat[name]('7', { group, ...x }), where]),

@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { it } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
 import { startNode } from '../../../sdk/server/build/testing.js';
 import { BackEnd } from '../support/back_end.mjs';
 import { codeBlock, codeBlocks } from '../support/documented_node.mjs';
+import { patienceMs } from '../support/eventually.mjs';
 import { all, nodeProgram as program, python, pythonEnv } from '../support/libraries.mjs';
 
 const page = 'docs/back-end/cards-and-threads.md';
@@ -94,7 +96,8 @@ it('sends a card, a line and a reply, and ends the model after a stop, in JavaSc
     yield 'Half';
     const [{ id }] = await all(chat.history({ between: ['ann', 'bot'] }));
     await chat.call('/message/stop', { login_uid: 'ann', channel_id: 'bot', channel_type: 1, message_id: id });
-    yield ' more';
+    for (const end = Date.now() + patienceMs; Date.now() < end; await sleep(10))
+      yield ' more';
     printed.push('never');
   });
   assert.deepEqual(printed, ['Lunch?', 'At noon']);
@@ -103,12 +106,16 @@ it('sends a card, a line and a reply, and ends the model after a stop, in JavaSc
 it('sends lines and a reply, and ends the model after a stop', async (t) => {
   const { chat, printedBy } = await setUp(t);
   assert.equal(await printedBy(`${codeBlocks(page, 'python').join('')}
+import time
 def model():
     yield "Half"
+    yield ""
     [message] = chat.history(between=["ann", "bot"])
     chat.call("/message/stop", {"login_uid": "ann", "channel_id": "bot", "channel_type": 1, "message_id": message.id})
-    yield " more"
-    yield " never"
+    for _ in range(${patienceMs / 10}):
+        yield " more"
+        time.sleep(0.01)
+    print("never")
 answer("ann", pieces := model())
 print(list(pieces))`), "['Lunch?', 'At noon']\n[]\n");
   assert.deepEqual((await all(chat.history({ between: ['ann', 'bot'] }))).map((x) => [x.text, x.stopped]), [['Half', true]]);

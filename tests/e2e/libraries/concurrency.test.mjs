@@ -37,6 +37,7 @@ for (const library of libraries) describe(library.name, () => {
     await chat.groups.set(group, { members: ['ann'] });
     const stream = await chat.stream({ group });
     await stream.write('passes');
+    await stream.write('');
     assert.equal((await all(chat.history({ group })))[0].text, 'passes');
     assert.equal(arrived(), callsMax);
     open();

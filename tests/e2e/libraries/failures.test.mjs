@@ -104,7 +104,9 @@ for (const library of libraries) describe(library.name, () => {
     const { chat, group } = await setUp(t, first('/message/event', undefined, 'lose', [400, { outcome: 'final' }]));
     const stream = await chat.stream({ group });
     await stream.write('a');
-    await assert.rejects(stream.write('b'), { outcome: 'unknown' });
+    await stream.write('');
+    await stream.write('b');
+    await assert.rejects(stream.write(''), { outcome: 'unknown' });
     await stream.write('c');
     await stream.write('d');
     await stream.close();

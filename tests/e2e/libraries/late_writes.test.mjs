@@ -29,6 +29,14 @@ it("the libraries' lists of harmless calls follow openapi.json", () => {
   execFileSync(process.execPath, [fileURLToPath(script), '--check']);
 });
 
+/** Returns a stream whose first piece is stored. */
+async function streamWith(chat, group, piece) {
+  const stream = await chat.stream({ group });
+  await stream.write(piece);
+  await stream.write('');
+  return stream;
+}
+
 /** Each write, and the request whose response gets lost. `id` is a group of Ann, or a uid. */
 const writes = [
   ['/channel/subscriber_add', (chat, id) => chat.groups.add(id, ['eve'])],
@@ -42,11 +50,7 @@ const writes = [
   ['/user/device_quit', (chat, id) => chat.users.logOut(id)],
   ['/user/erase', (chat, id) => chat.users.erase(`${id}-gone`)],
   ['/channel/whitelist_add', (chat, id) => chat.contacts.add(id, 'ann')],
-  ['/message/event', async (chat, group) => {
-    const stream = await chat.stream({ group });
-    await stream.write('a');
-    await stream.replace('b');
-  }, undefined],
+  ['/message/event', async (chat, group) => (await streamWith(chat, group, 'a')).replace('b'), undefined],
   ['/message/pin', async (chat, group) => chat.pin(await chat.send({ group, text: 'hi' }), { group })],
   ['/user/token', (chat, uid) => chat.call('/user/token', { uid, token: 't' }, { repeatable: true })],
 ];
@@ -94,7 +98,7 @@ describe('the libraries', { concurrency: true }, () => libraries.forEach((librar
       ['/channel/subscriber_add', [503, { outcome: 'not_done' }], (chat, id) => chat.groups.add(id, ['eve'])],
       ['/channel/set', 'lose', (chat, id) => chat.groups.set(id, { name: 'New' })],
       ['/message/send', 'lose', (chat, group) => chat.send({ group, text: 'hi' })],
-      ['/message/event', 'lose', async (chat, group) => (await chat.stream({ group })).write('a')],
+      ['/message/event', 'lose', (chat, group) => streamWith(chat, group, 'a')],
       ['/message/update', 'lose', async (chat, group) => chat.edit(await chat.send({ group, text: 'a' }), { group, text: 'b' })],
       ['/message/delete', 'lose', (chat, group) => chat.recall('7', { group })],
       ['/conversation/sync', 'lose', (chat) => chat.call('/conversation/sync', { uid: 'ben' }, { repeatable: true })],
@@ -110,8 +114,7 @@ describe('the libraries', { concurrency: true }, () => libraries.forEach((librar
 
   it('replaces the text of a stream only when no earlier piece can arrive', async (t) => {
     const { chat, id: group, times, failedAt } = await setUp(t, first('/message/event', 'lose'));
-    const stream = await chat.stream({ group });
-    await stream.write('taken back');
+    const stream = await streamWith(chat, group, 'taken back');
     await stream.replace('');
     assert.ok(times.find((x) => x.text.includes('stream.snapshot')).at - failedAt() > writeMs);
     assert.equal((await all(chat.history({ group })))[0].text, '');

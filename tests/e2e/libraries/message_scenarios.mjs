@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 
 import { ClientApi } from '../support/client_api.mjs';
+import { eventually } from '../support/eventually.mjs';
 import { all } from '../support/libraries.mjs';
 
 const [yes, no] = [{ id: 'yes', label: 'Refund' }, { id: 'no', label: 'Keep' }];
@@ -188,38 +189,38 @@ export const messageScenarios = {
     assert.equal(await chat.choice(real), undefined);
   },
 
-  async 'reports a stop at the next write, and revives nothing'({ chat, node, named }) {
+  async 'reports a stop at a later call, and revives nothing'({ chat, node, named }) {
     const [ann, bot] = ['ann', 'bot'].map(named);
     const between = [ann, bot];
     const api = new ClientApi(node, ann, { authorization: `Bearer ${await chat.token(ann)}` });
     const stop = ({ id }) => api.outcome('/message/stop', { channel_id: bot, channel_type: 1, message_id: id });
     const begin = (more) => chat.stream({ sender: bot, to: ann, stoppableBy: [ann, 'other'], ...more });
+    const store = (x, piece) => x.write(piece).then(() => x.write(''));
 
     const keyed = { idempotencyKey: named('key') };
     const stream = await begin(keyed);
-    await stream.write('Half');
-    await stream.write('');
+    await store(stream, 'Half');
     const open = await newestOf(chat, { between });
     assert.deepEqual([open.stopped, await stop(stream)], [false, '200']);
-    await assert.rejects(stream.write(' more'), stoppedError);
+    assert.equal((await eventually(() => stream.write(' more').catch((x) => x), 'the stop')).name, 'StoppedError');
     await stream.close('Other');
     await assert.rejects(stream.write(' more'), stoppedError);
-    for (const [method, text] of [['write', ' more'], ['write', ''], ['replace', 'Other']])
-      await assert.rejects((await chat.resumeStream(open))[method](text), stoppedError, method);
+    for (const call of [(x) => store(x, ' more'), (x) => x.write(''), (x) => x.replace('Other')])
+      await assert.rejects(call(await chat.resumeStream(open)), stoppedError, `${call}`);
     for (const method of ['close', 'fail'])
       await (await chat.resumeStream(open))[method]('Other');
-    await assert.rejects((await begin({ ...keyed, stoppableBy: ['other', ann] })).write('Half'), stoppedError);
+    await assert.rejects(store(await begin({ ...keyed, stoppableBy: ['other', ann] }), 'Half'), stoppedError);
     await assert.rejects(async () => chat.resumeStream(await newestOf(chat, { between })), /no open stream/);
 
     const [early, closed, plain] = [await begin(), await begin(), await begin({ stoppableBy: [] })];
     await closed.close('Whole');
     await assert.rejects(chat.edit(closed.id, { between, buttons: [yes] }), { code: 'message_not_updatable' });
     assert.deepEqual([await stop(early), await stop(closed), await stop(plain)], ['200', '200', '403 not_allowed']);
-    await assert.rejects(early.write('First'), stoppedError);
+    await assert.rejects(store(early, 'First'), stoppedError);
     assert.deepEqual((await all(chat.history({ between }))).map((x) => [x.text, x.streaming, x.stopped]),
       [['Half', false, true], ['', false, true], ['Whole', false, false], ['', true, false]]);
     await node.must('/message/stop', { login_uid: ann, channel_id: bot, channel_type: 1, message_id: plain.id });
-    await assert.rejects(plain.write('First'), stoppedError);
+    await assert.rejects(store(plain, 'First'), stoppedError);
   },
 
   async 'sends lines, which are unread only on request'({ chat, node, named }) {

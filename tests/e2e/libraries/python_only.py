@@ -6,9 +6,12 @@ import hmac
 import os
 import pickle
 import socket
+import threading
 import time
 import unittest
+import weakref
 from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
 import django.conf
 import django.test
@@ -16,6 +19,7 @@ import flask
 import starlette.requests
 
 from jindou import AsyncJindou, Jindou, JindouError
+from jindou._stream_events import StreamEvents
 
 URL, OPTIONS = os.environ["NODE_URL"], {"token": os.environ["NODE_TOKEN"], "webhook_secret": "s"}
 chat, async_chat = Jindou(URL, **OPTIONS), AsyncJindou(URL, **OPTIONS)
@@ -26,10 +30,16 @@ def streams_in(group):
     return [(x.text, x.raw["event_meta"]["events"][0]["status"]) for x in chat.history(group=group)]
 
 
+async def until(is_done):
+    async with asyncio.timeout(60):
+        while not is_done():
+            await asyncio.sleep(0.01)
+
+
 class PythonOnly(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        for group in ("block", "gone", "all"):
+        for group in ("block", "gone", "all", "alive", "many"):
             chat.groups.set(group)
 
     def test_a_block_closes_its_stream_or_lets_it_fail(self):
@@ -47,6 +57,49 @@ class PythonOnly(unittest.TestCase):
         chat.stream(group="block").close("no block")
         self.assertEqual(streams_in("block"), [
             ("whole", "closed"), ("half", "error"), ("async", "error"), ("no block", "closed")])
+
+    def test_a_stream_shows_life_until_it_is_dropped(self):
+        offsets, append = [], StreamEvents._append
+
+        async def note(events, before, delta):
+            await append(events, before, delta)
+            if delta == "" and before:
+                offsets.append(before)
+
+        async def check(client):
+            stream = client.stream(group="alive")
+            if started := stream.write(text := type(client).__name__):
+                await started
+            await until(lambda: offsets.count(text) >= 3)
+            weak = weakref.ref(stream)
+            del stream, started
+            await until(lambda: gc.collect() >= 0 and weak() is None)
+
+        with (mock.patch("jindou._stream.SIGN_OF_LIFE_SECONDS", 0.05),
+              mock.patch.object(StreamEvents, "_append", note)):
+            for client in (chat, async_chat):
+                asyncio.run(check(client))
+        self.assertEqual(streams_in("alive"), [("Jindou", "open"), ("AsyncJindou", "open")])
+
+    def test_many_streams_share_few_threads(self):
+        gate, waiting, append = threading.Event(), [], StreamEvents._append
+
+        async def held(*args):
+            waiting.append(threading.current_thread())
+            gate.wait(60)
+            await append(*args)
+
+        before = threading.active_count()
+        with Jindou(URL, **OPTIONS) as own, mock.patch.object(StreamEvents, "_append", held):
+            streams = [own.stream(group="many") for _ in range(50)]
+            for stream in streams:
+                stream.write("a")
+            asyncio.run(until(lambda: len(waiting) >= 32))
+            self.assertLessEqual(threading.active_count() - before, 32 + 2)
+            gate.set()
+            for stream in streams:
+                stream.close()
+        self.assertEqual(streams_in("many"), [("a", "closed")] * 50)
 
     def test_one_iterator_fills_each_list_and_a_used_one_empties_none(self):
         for team in (iter("ab"), map(str, "ab"), (x for x in "ab")):

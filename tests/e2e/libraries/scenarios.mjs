@@ -239,14 +239,16 @@ export const scenarios = {
       await first.write(piece);
     await first.close();
     await eventually(() => client.events.some((x) => x.type === 'stream.close'), 'the end');
-    assert.deepEqual(client.events.filter((x) => x.type === 'stream.delta').map((x) => JSON.parse(x.data).payload.delta),
-      ['你好, ', '🚲', '🚲']);
+    assert.deepEqual(client.events.filter((x) => x.type === 'stream.delta').map((x) => JSON.parse(x.data).payload.delta).join(''),
+      '你好, 🚲🚲');
 
     const second = await chat.stream({ sender: bot, to: ann });
     await second.write('wrong');
+    await second.write('');
     await second.replace('');
     assert.deepEqual(await textsOf(chat.history({ between })), ['你好, 🚲🚲', '']);
     await second.write('é');
+    await second.write('');
     const [done, open] = await all(chat.history({ between }));
     assert.deepEqual([done.id, done.streaming, open.streaming], [first.id, false, true]);
     const resumed = await chat.resumeStream(open);

@@ -6,6 +6,7 @@ from jindou.testing import start_node
 def blocking(chat: Jindou) -> list[str]:
     with chat.stream(group="team") as answer:
         answer.write("hi")
+        answer.step("search", title="Searching", state="ended")  # type: ignore[arg-type]
     chat.groups.set("team", member=["ann"])  # type: ignore[call-arg]
     chat.send(group="team", text=7)  # type: ignore[arg-type]
     return [chat.send(group="team", text="hi"), *(x.text for x in chat.history(group="team"))]

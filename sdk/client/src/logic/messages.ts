@@ -4,6 +4,7 @@ import type { Features } from '../moderation_types.js';
 import type { ChatId, ChatMessage, Payload, PressState, StreamState } from '../types.js';
 import { roles } from './access.js';
 import { commandType, contentOf, fromBase64, textIn } from './payloads.js';
+import { storedSteps } from './steps.js';
 
 const streamBit = 0x02;
 const lineType = 1100;
@@ -104,7 +105,9 @@ export function messageOfRow(chat: ChatId, row: MessageRow, uid: string): ChatMe
   if (row.is_deleted) return recalled({ ...message, version });
   if (message.stream) {
     const text = streamTextOf(row) || message.text;
-    return { ...message, version, text, stream: streamStateOf(row) };
+    const stream = streamStateOf(row);
+    const steps = storedSteps(row.event_meta?.events ?? [], text, stream);
+    return { ...message, version, text, stream, ...(steps[0] && { steps }) };
   }
   return {
     ...message,
@@ -127,6 +130,7 @@ export const recalled = (message: ChatMessage): ChatMessage => ({
   file: undefined,
   choice: undefined,
   pressState: undefined,
+  ...(message.steps && { steps: undefined }),
   ...(message.expiresAt && { expiresAt: undefined }),
 });
 
@@ -167,4 +171,5 @@ export const differs = (a: ChatMessage, b: ChatMessage): boolean =>
   a.recalled !== b.recalled ||
   a.stream !== b.stream ||
   a.text !== b.text ||
+  JSON.stringify(a.steps) !== JSON.stringify(b.steps) ||
   JSON.stringify(a.payload?.reply) !== JSON.stringify(b.payload?.reply);

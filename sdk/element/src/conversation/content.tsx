@@ -1,6 +1,6 @@
 // Shows the payload of a message. Its text only ever becomes text nodes.
 import { type ChatMessage, previewText } from '@jindou/client';
-import type { ComponentChildren } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 
 import { useSession } from '../frame/session';
@@ -13,6 +13,7 @@ import { mentionWords } from '../text/names';
 import { hasStacks, readable, rightToLeft } from '../text/plain';
 import { formatOf, isCut, previewOf } from '../text/previews';
 import { mayHaveLink } from '../text/prose';
+import { stepParts } from '../text/step_parts';
 import { firstWebLink, type Tree, treeOf } from '../text/trees';
 import type { typedParts } from '../text/typed';
 import { Attachment, WaitingFile } from './files/attachment';
@@ -20,6 +21,7 @@ import { focusMessage } from './focus';
 import { LinkCard } from './link_card';
 import { PrintContext } from './printing';
 import { drawn, type Marking } from './rich_text';
+import { Steps } from './steps';
 
 /** One click unfolds this many characters, in steps between which the page reacts to the user. */
 const unfoldLength = 64_000;
@@ -153,10 +155,25 @@ function Text({ message: x }: { message: ChatMessage }) {
   );
 }
 
+/** Shows an answer with each of its steps at its position. */
+function TextWithSteps({ message: x }: { message: ChatMessage }) {
+  const parts = useMemo(() => stepParts(x.text, x.steps ?? []), [x.text, x.steps]);
+  return (
+    <>
+      {parts.map(({ steps, text }, i) => (
+        <Fragment key={i}>
+          {steps.length > 0 && <Steps steps={steps} />}
+          <Text message={{ ...x, text }} />
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
 export function Content({ message: x, url }: { message: ChatMessage; url?: string }) {
   const { t } = useSession();
   // An edit folds the text again, because the new one would be laid out all at once.
-  const text = <Text key={x.version} message={x} />;
+  const text = x.steps ? <TextWithSteps message={x} /> : <Text key={x.version} message={x} />;
   if (x.file || x.upload)
     return (
       <>

@@ -1,4 +1,4 @@
-// Recognises a streamed answer that its back end has abandoned. The node keeps it open for ever.
+// Recognises a streamed answer that its back end has abandoned. A node can keep it open for ever.
 import type { Chat, ChatMessage } from '@jindou/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 

@@ -177,6 +177,11 @@ export default {
   streamOpen: 'writing…',
   streamError: 'The answer is incomplete',
   streamCancelled: 'The answer was stopped',
+  // The states of a step of an answer, such as the call of a tool.
+  stepRunning: 'In progress',
+  stepDone: 'Done',
+  stepFailed: 'Failed',
+  stepCancelled: 'Stopped',
   // After a press on a card: the node has rejected it, or an edit of the card has ended it.
   pressRejected: 'Not counted',
   pressEnded: 'No longer counts',
