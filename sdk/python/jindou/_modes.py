@@ -21,6 +21,7 @@ from ._lanes import Lane, LaneName
 from ._timers import Timers
 
 type Job = Callable[[], Coroutine[Any, Any, None]]
+type Cancel = Callable[[], None]
 type Lock = contextlib.AbstractAsyncContextManager[None]
 
 
@@ -87,12 +88,12 @@ class Sync:
     def new_lock(self) -> Lock:
         return _BlockingLock()
 
-    def later(self, seconds: float, job: Job, *, holds_process: bool) -> None:
+    def later(self, seconds: float, job: Job, *, holds_process: bool) -> Cancel:
         """Runs a job in the background. The job must not raise an exception."""
         # A forked worker has none of the threads of its parent.
         key = os.getpid(), holds_process
         timers = self._timers.get(key) or self._timers.setdefault(key, Timers(holds_process))
-        timers.add(seconds, lambda: finish(job()))
+        return timers.add(seconds, lambda: finish(job()))
 
     async def close(self) -> None:
         if client := self._clients.pop(os.getpid(), None):
@@ -163,14 +164,14 @@ class Async:
     def new_lock(self) -> Lock:
         return asyncio.Lock()
 
-    def later(self, seconds: float, job: Job, *, holds_process: bool) -> None:
+    def later(self, seconds: float, job: Job, *, holds_process: bool) -> Cancel:
         """Runs a job in the background, unless the event loop ends first."""
         def start() -> None:
             tasks = self._state().tasks
             tasks.add(task := asyncio.create_task(job()))
             task.add_done_callback(tasks.discard)
 
-        asyncio.get_running_loop().call_later(seconds, start)
+        return asyncio.get_running_loop().call_later(seconds, start).cancel
 
     async def close(self) -> None:
         idle = self._state().idle

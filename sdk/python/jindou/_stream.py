@@ -6,7 +6,7 @@ from typing import Literal
 from ._arguments import checked_text, optional_text
 from ._errors import JindouError
 from ._messages import Message, address_in
-from ._modes import Async, Mode, Sync, finish, method
+from ._modes import Async, Cancel, Mode, Sync, finish, method
 from ._sending import Outgoing
 from ._steps import Steps
 from ._stream_events import End, StreamEvents, bytes_in, fits_one_event
@@ -43,7 +43,7 @@ class Stream[M: Mode](Subject[M]):
         # True while text waits to be sent in the background, at the earliest at `_next_send_at`.
         self._is_due = False
         self._next_send_at = 0.0
-        self._has_life_timer = False
+        self._cancel_life_timer: Cancel | None = None
         # What has failed in the background. The next call raises it.
         self._failure: Exception | None = None
         self._unsent: Outgoing | None = None
@@ -149,7 +149,7 @@ class Stream[M: Mode](Subject[M]):
         if self._unsent:
             self.id = await self._unsent.send(self._nodes)
             self._unsent = None
-        if not self._has_life_timer:
+        if not self._cancel_life_timer:
             self._start_life_timer(SIGN_OF_LIFE_SECONDS)
 
     def _check_open(self) -> None:
@@ -239,6 +239,8 @@ class Stream[M: Mode](Subject[M]):
                 self._set_text(last, bytes_in(last))
                 self._events.sent = None
             self._has_ended, self._is_due = True, False
+            if self._cancel_life_timer:
+                self._cancel_life_timer()
             self._steps.end_all("done" if kind == "close" else "failed")
             rejection = await self._send_end(kind, self._text)
             self._is_end_stored = True
@@ -271,8 +273,7 @@ class Stream[M: Mode](Subject[M]):
             if stream := weak():
                 await stream._show_life()
 
-        self._mode.later(seconds, show_life, holds_process=False)
-        self._has_life_timer = True
+        self._cancel_life_timer = self._mode.later(seconds, show_life, holds_process=False)
 
     async def _show_life(self) -> None:
         async with self._turn:
@@ -285,6 +286,6 @@ class Stream[M: Mode](Subject[M]):
                 await self._events.send_sign_of_life()
             except Exception as error:
                 if _is_final(error):
-                    self._failure, self._has_life_timer = error, False
+                    self._failure, self._cancel_life_timer = error, None
                     return
             self._start_life_timer(SIGN_OF_LIFE_SECONDS)

@@ -22,12 +22,21 @@ class Timers:
         self._has_thread = False
         self._free = threading.Semaphore(CALLS_MAX)
 
-    def add(self, seconds: float, job: Callable[[], None]) -> None:
+    def add(self, seconds: float, job: Callable[[], None]) -> Callable[[], None]:
+        """Returns a function that cancels the job, unless it has begun."""
         with self._changed:
             if not self._has_thread:
                 self._start(self._serve)
                 self._has_thread = True
-            heapq.heappush(self._jobs, (time.monotonic() + seconds, next(self._numbers), job))
+            number = next(self._numbers)
+            heapq.heappush(self._jobs, (time.monotonic() + seconds, number, job))
+            self._changed.notify()
+        return lambda: self._cancel(number)
+
+    def _cancel(self, number: int) -> None:
+        with self._changed:
+            self._jobs = [x for x in self._jobs if x[1] != number]
+            heapq.heapify(self._jobs)
             self._changed.notify()
 
     def _start(self, target: Callable[..., None], *args: object) -> None:

@@ -22,7 +22,7 @@ before(async () => {
 
 after(async () => {
   libraries.forEach((x) => x.close());
-  await Promise.all([node.discard(), hasty?.then((x) => x.discard())]).finally(closeBackEnd);
+  await Promise.all([node?.discard(), hasty?.then((x) => x.discard())]).finally(closeBackEnd);
 });
 
 const stepsIn = (x) => x.steps.map(({ key, title, state }) => [key, title, state]);

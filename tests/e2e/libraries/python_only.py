@@ -157,6 +157,10 @@ class PythonOnly(unittest.TestCase):
 
         for uid in "abcd":
             chat.users.set(uid, name=uid)
+        # Python warns of a fork beside other threads, so those of ended streams must not stay.
+        for thread in threading.enumerate():
+            if thread.name == "jindou":
+                thread.join(60)
         if (child := os.fork()) == 0:
             try:
                 os._exit(0 if read_own("b") else 1)

@@ -45,7 +45,7 @@ export const scenarios = {
     const { raw, time, poll, ...last } = (await all(chat.history({ group }))).at(-1);
     assert.equal(poll, undefined);
     assert.deepEqual(last, { id: ids[2], seq: 3, group, to: undefined, sender: undefined, text: '你好',
-      payload: { type: 1, content: '你好', order: 7 }, idempotencyKey: 'k', streaming: false, stopped: false,
+      payload: { type: 1, content: '你好', order: 7 }, idempotencyKey: 'k', streaming: false, stopped: false, steps: [],
       threadRoot: undefined, replyCount: 0, notesOf: undefined, pressVerdict: undefined });
     assert.deepEqual([time.getTime(), raw.message_idstr], [rows[2].timestamp * 1000, ids[2]]);
   },
