@@ -1,4 +1,5 @@
 // The measurement of scripts/bench/answers.sh.
+import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Jindou } from '../../sdk/server/build/index.js';
@@ -16,9 +17,35 @@ const tokens = range(Math.round(rate * seconds)).map((i) => `${(i % 36 ** 4).toS
 const whole = tokens.join('');
 
 const node = await NodeProcess.start('--gateway.connections-per-ip-max=100000', ...process.argv.slice(2));
-const chat = new Jindou(`http://${node.http}`, { token: node.token });
+const chat = new Jindou(`http://${node.http}`, { token: node.token, fetch: process.env.FETCH === 'global' ? undefined : plainFetch });
 const latencies = new Float32Array(streams * tokens.length);
 let [measured, deltas] = [0, 0];
+
+const jsonHeaders = new Map([['content-type', 'application/json']]);
+const idleSockets = [];
+
+/** Stands in for `fetch`, which would take a whole core from the node. */
+function plainFetch(url, { body, signal }) {
+  const [host, port] = node.http.split(':');
+  let socket;
+  do
+    socket = idleSockets.shift() ?? connect({ host, port, noDelay: true }).setEncoding('latin1').unref();
+  while (socket.destroyed);
+  socket.write(`POST ${url.slice(url.indexOf('/', 7))} HTTP/1.1\r\nhost: ${node.http}\r\ntoken: ${node.token}\r\n`
+    + `content-length: ${Buffer.byteLength(body)}\r\n\r\n${body}`);
+  return new Promise((resolve, reject) => {
+    let text = '';
+    signal.onabort = () => socket.destroy(signal.reason);
+    socket.removeAllListeners('data').removeAllListeners('error').on('error', reject).on('data', (part) => {
+      const [head, content] = (text += part).split('\r\n\r\n');
+      if (!(content?.length >= /content-length: (\d+)/i.exec(head)?.[1]))
+        return;
+      idleSockets.push(socket);
+      const status = Number(head.slice(9, 12));
+      resolve({ ok: status === 200, status, headers: jsonHeaders, text: () => content });
+    });
+  });
+}
 
 /** One stream and its reader. */
 class Answer {

@@ -3,6 +3,7 @@
 # if text is lost or doubled, or if the P99 is 400 ms or more.
 # usage: scripts/bench/answers.sh [NODE OPTION ...]
 #        STREAMS=500 RATE=30 (tokens a second of each stream) DURATION=30 (seconds)
+#        FETCH=global (lets the library use the `fetch` of Node.js, and not plain sockets)
 #        JINDOU_BIN_DIR (uses these programs, and builds nothing)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
