@@ -34,6 +34,7 @@
 #include "messages/chat/reminders/reminder_tables.hpp"
 #include "messages/chat/reports/evidence_tables.hpp"
 #include "messages/chat/reports/report_tables.hpp"
+#include "messages/chat/streams/answer_tables.hpp"
 #include "messages/chat/threads/card_tables.hpp"
 #include "messages/chat/threads/quote_tables.hpp"
 #include "messages/chat/threads/thread_tables.hpp"
@@ -94,7 +95,7 @@ using feature_tables = table_list<
   slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
   emoji_rank_row, barred_row, watcher_chat_row, back_end_bar_row,
   back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
-  invite_bans_row>;
+  invite_bans_row, answer_row, answer_list_row, stream_start_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -24,6 +24,7 @@
 #include "messages/chat/reminders/fetch_due_reminders.hpp"
 #include "messages/chat/reminders/fetch_reminder_page.hpp"
 #include "messages/chat/reports/report_queries.hpp"
+#include "messages/chat/streams/fetch_answers.hpp"
 #include "messages/chat/streams/message_event.hpp"
 #include "messages/chat/threads/fetch_stale_quotes.hpp"
 #include "messages/chat/threads/thread_queries.hpp"
@@ -48,7 +49,7 @@
 namespace jindou {
 
 /// Asks for the streams of some messages. The streams of each message are
-/// sorted by key.
+/// sorted by key, or by `place` if they have one.
 /// Shape: the response follows the order of `client_msg_nos`. It covers the
 /// first message, and as many further ones as can be read quickly.
 struct fetch_streams {
@@ -367,7 +368,8 @@ struct look_up {
     fetch_due_reminders, fetch_reminder_page, fetch_labels, fetch_thread_roles,
     fetch_thread, fetch_reply_receivers, fetch_reaction_news,
     fetch_listed_chats, fetch_group, fetch_invites, fetch_stale_quotes,
-    fetch_changed_totals, fetch_polls, fetch_watcher_chats, fetch_sanctions>
+    fetch_changed_totals, fetch_polls, fetch_watcher_chats, fetch_sanctions,
+    fetch_answers>
     what;
 };
 

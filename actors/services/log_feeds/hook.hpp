@@ -35,8 +35,10 @@ enum class hook : std::uint8_t {
   /// The reminders of unread messages.
   unread,
   poll_closed,
+  /// The end of a streamed message.
+  finished,
 };
-constexpr std::size_t hook_count = 13;
+constexpr std::size_t hook_count = 14;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -49,14 +51,15 @@ constexpr std::string_view name_of(hook x) {
     "msg.notify", "agent.notify",  "msg.offline",     "user.onlinestatus",
     "msg.edited", "msg.deleted",   "channel.changed", "report.created",
     "msg.veto",   "getSystemUIDs", "msg.push",        "msg.unread",
-    "poll.closed"};
+    "poll.closed", "msg.finished"};
   return names[index_of(x)];
 }
 
 /// True for the hooks that read their events by change number.
 constexpr bool reports_changes(hook x) {
   return x == hook::edited || x == hook::deleted || x == hook::channel_changed
-         || x == hook::report_created || x == hook::poll_closed;
+         || x == hook::report_created || x == hook::poll_closed
+         || x == hook::finished;
 }
 
 /// Returns the bit of a hook in `member_profile::webhooks`. It is 0 for the
@@ -64,7 +67,7 @@ constexpr bool reports_changes(hook x) {
 /// never change them.
 constexpr std::uint8_t profile_bit_of(hook x) {
   // The byte is full, except for the bit of a hook that needs none. So the
-  // members do not compare `poll_closed`.
+  // members do not compare `poll_closed` and `finished`.
   if (x == hook::unread)
     return 1U << index_of(hook::online_status);
   const auto by_leader = x < hook::veto && x != hook::online_status;

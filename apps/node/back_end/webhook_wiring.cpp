@@ -128,7 +128,8 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
   webhooks::start_positions res;
   for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
                      hook::deleted, hook::channel_changed, hook::report_created,
-                     hook::poll_closed, hook::push, hook::unread}) {
+                     hook::poll_closed, hook::finished, hook::push,
+                     hook::unread}) {
     query.value_name = webhooks::position_name(which);
     TRY(page, await_reply<log_page>([&](auto answer) {
           auto one = query;
@@ -153,7 +154,8 @@ void add_webhook_gauges(metrics& to,
     for (auto which :
          {hook::notify, hook::agent, hook::offline, hook::online_status,
           hook::edited, hook::deleted, hook::channel_changed,
-          hook::report_created, hook::poll_closed, hook::unread})
+          hook::report_created, hook::poll_closed, hook::finished,
+          hook::unread})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;

@@ -89,6 +89,9 @@ void adjust_defaults_for_clients(configuration& x) {
   // In v2, a visitor needs no token.
   if (x.values.node.v2_rules && !has_client_api && !uses_jwt(x.values))
     change_default(x, "auth.visitors-on", "true", "node.v2-rules");
+  // In v2, a stream stays open for as long as its back end wants.
+  if (x.values.node.v2_rules)
+    change_default(x, "channel.stream-timeout", "0s", "node.v2-rules");
   if (x.values.client_api.closed_on)
     change_default(x, "auth.whitelist-off-of-person", "false",
                    "client-api.closed-on");

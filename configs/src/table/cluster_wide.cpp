@@ -17,6 +17,7 @@ namespace {
 /// and most paths may differ. A name that ends with `.` or `-` is a prefix.
 constexpr std::string_view cluster_wide_names[]{
   "auth.",
+  "channel.stream-timeout",
   "client-api.closed-on",
   "client-api.edit-age",
   "client-api.groups-",

@@ -189,7 +189,7 @@ private:
       return x != "msg.notify" && x != "msg.offline" && x != "user.onlinestatus"
              && x != "msg.stream" && x != "msg.edited" && x != "msg.deleted"
              && x != "channel.changed" && x != "report.created"
-             && x != "poll.closed";
+             && x != "poll.closed" && x != "msg.finished";
     };
     if (std::erase_if(events, unknown) > 0)
       warn(*focus, "has an item that is not an event and has no effect. Write "

@@ -74,6 +74,12 @@ struct stream_state {
   /// The content as JSON. It is empty if `text` is the whole content.
   std::string snapshot;
   byte_vector text;
+  /// Only `streams_for_readers` sets these three, for a message with
+  /// `detail_flags::one_end`. `place` rises in the order in which the streams
+  /// began. `text_offset` is the size that the main text had then, in bytes.
+  bool has_one_end = false;
+  std::uint32_t place = 0;
+  std::uint32_t text_offset = 0;
 
   std::size_t content_bytes() const {
     return snapshot.size() + text.size();
@@ -99,6 +105,13 @@ struct stream_state {
     return status == stream_status::cancelled && event_id == stop_event_id;
   }
 
+  /// The id of the event with which the node ends a silent message.
+  static constexpr std::string_view timeout_event_id = "____timeout";
+
+  bool has_timed_out() const {
+    return status == stream_status::error && event_id == timeout_event_id;
+  }
+
   bool operator==(const stream_state&) const = default;
 };
 
@@ -106,6 +119,16 @@ struct stream_state {
 /// the key of the event that ends the whole message.
 constexpr std::string_view main_stream = "main";
 constexpr std::string_view finish_stream = "__finish__";
+
+/// The keys of steps, such as tool calls, begin with this.
+constexpr std::string_view step_key_prefix = "step:";
+
+/// An event is stored as a sign of life only if the last one is this old, so
+/// that most deltas write no further row. It is a part of the log format. A
+/// `timeout_ms` of 0 counts as 10 minutes, because another node can have one.
+constexpr std::uint64_t renewal_ms_for(std::uint64_t timeout_ms) {
+  return (timeout_ms != 0 ? timeout_ms : 600'000) / 20;
+}
 
 /// The limits on the streams of one message. Every replica uses them to accept
 /// or reject events, so they are part of the log format and must not change.

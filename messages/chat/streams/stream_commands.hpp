@@ -30,6 +30,12 @@ struct event_put {
   /// For a delta that appends, the bytes of text that must come before it. It
   /// is less than `UINT32_MAX`, and needs feature level 2.
   std::optional<std::uint32_t> offset = {};
+  /// The proposer's option `channel.stream-timeout`. It needs feature level 11
+  /// and an `owner_seq`.
+  std::uint64_t timeout_ms = 0;
+  /// Only for a timeout: the position of the `answer_row`. If that has changed,
+  /// the result is a `duplicate`. It needs a `timeout_ms`.
+  std::uint64_t silent_since = 0;
 
   static constexpr traits declared{
     .code = op{15},
@@ -48,9 +54,19 @@ struct event_put {
     f.number(e.occurred_at).name(e.error).value(e.snapshot).value(e.text);
     f.name(x.sent_id).name(x.from_uid).number(x.message_id).value(x.payload);
     f.trailing(x.owner_seq, x.offset);
+    if (x.owner_seq != 0)
+      f.trailing(x.timeout_ms);
+    if (x.owner_seq != 0 && x.timeout_ms != 0)
+      f.trailing(x.silent_since);
   }
 
   bool operator==(const event_put&) const = default;
 };
+
+struct append_message;
+
+/// Returns an empty event of the node itself for the stored message `x`.
+event_put event_for(const channel_key& channel, message_seq seq,
+                    const append_message& x);
 
 } // namespace jindou::command

@@ -108,6 +108,9 @@ constexpr std::uint16_t expires = 1'024;
 /// The imported message was deleted `expire` seconds after it was sent, and is
 /// stored as a tombstone. It needs feature level 10.
 constexpr std::uint16_t was_deleted = 2'048;
+/// Only the main stream or `stream.finish` ends this streamed message. It needs
+/// feature level 11.
+constexpr std::uint16_t one_end = 4'096;
 } // namespace detail_flags
 
 /// What the proposer has found in a payload or in its options. The replicas

@@ -8,7 +8,7 @@
 #include "storage/chat/history/revision_reads.hpp"
 #include "storage/chat/pins/apply_pins.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
-#include "storage/chat/streams/stream_holders.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>
@@ -71,8 +71,8 @@ extra_of_stream(state& of, channel& in, const keyed::finished_stream_row& x) {
   auto message = message_of(std::move(row));
   if (!message || (message->body.setting & wire::setting::stream) == 0)
     return res;
-  TRY(streams, streams_of_message(of.rows(), in.row.chan_no, x.seq,
-                                  message->body.client_msg_no));
+  TRY(streams, streams_for_readers(of.rows(), of.mark().feature_level, in.row,
+                                   x.seq, message->body.client_msg_no));
   if (const auto* shown = result_among(streams))
     res = {x.change, *std::move(message),
            finished_stream{shown->text.empty()

@@ -12,6 +12,7 @@
 #include "storage/chat/history/apply_retention.hpp"
 #include "storage/chat/history/apply_revisions.hpp"
 #include "storage/chat/polls/poll_rules.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/chat/streams/stream_holders.hpp"
 #include "storage/chat/threads/card_rules.hpp"
 #include "storage/chat/threads/thread_rules.hpp"
@@ -132,8 +133,10 @@ result<void> add_rows_of_message(state& in, const record::head& head,
   add_poll(in, to, x);
   if (!x.file_keys.empty())
     TRY((file_holds{in, head}.replace_uses(to.row, seq, x)));
-  if ((x.setting & wire::setting::stream) != 0)
+  if ((x.setting & wire::setting::stream) != 0) {
     TRY(begin_stream(in, to.row.chan_no, seq, x));
+    TRY((answer_book{in, head}.begin(to, x)));
+  }
   return add_press_results(in, to, x, res);
 }
 

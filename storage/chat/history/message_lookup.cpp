@@ -7,6 +7,7 @@
 #include "storage/chat/history/apply_retention.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
 #include "storage/chat/history/revision_reads.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/chat/streams/stream_holders.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
@@ -68,7 +69,8 @@ result<std::vector<stream_state>> wanted_streams(const fetch_streams& what,
   const auto& number = what.client_msg_nos[i];
   const auto seq = i < what.seqs.size() ? what.seqs[i] : 0;
   if (!what.event_sender)
-    return streams_of_message(in.rows(), of.chan_no, seq, number);
+    return streams_for_readers(in.rows(), in.mark().feature_level, of, seq,
+                               number);
   TRY(name, streams_name_for(in, of, {number, *what.event_sender, seq, true}));
   if (!name)
     return std::vector<stream_state>{};

@@ -67,6 +67,8 @@ result<void> drop_message_rows(table_tag<keyed::file_use_row>,
                                const leaving_messages& x);
 result<void> drop_message_rows(table_tag<keyed::poll_row>,
                                const leaving_messages& x);
+result<void> drop_message_rows(table_tag<keyed::answer_row>,
+                               const leaving_messages& x);
 result<void> drop_message_rows(table_tag<keyed::pin_row>,
                                const leaving_messages& x);
 result<void> drop_message_rows(table_tag<keyed::thread_reply_row>,

@@ -4,12 +4,15 @@
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
 #include "storage/chat/history/message_rows.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/chat/streams/stream_holders.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <span>
+#include <utility>
 
 // Applies stream events. A stream event is one part of a streamed message, such
 // as the next words of a generated reply.
@@ -28,8 +31,11 @@ struct message_streams {
       stopped = stopped || x.is_stopped();
       if (x.key == key) {
         own = std::move(x);
+        is_new = false;
         continue;
       }
+      if (x.key == main_stream && !x.has_had_private_event())
+        main_bytes = x.text.size();
       finished = finished || x.key == finish_stream;
       others += x.key == finish_stream ? 0U : 1U;
       other_bytes += x.content_bytes();
@@ -47,6 +53,9 @@ struct message_streams {
   std::uint32_t last_seq = 0;
   std::size_t others = 0;
   std::size_t other_bytes = 0;
+  /// The size of the main text, if that is another stream.
+  std::size_t main_bytes = 0;
+  bool is_new = true;
   bool another_runs = false;
   bool finished = false;
   bool stopped = false;
@@ -164,21 +173,146 @@ result<void> drop_finished_streams(keyed_tables& rows,
   return {};
 }
 
-/// Gives a streamed message a change number when it has finished, so that a
-/// client which gets no EVENT frames learns its text. Call this when the event
-/// `x` has ended one of the streams `name`.
-result<void> note_stream_end(state& in, const record::head& head,
-                             const channel_row& of, const std::string& name,
-                             const command::event_put& x) {
+/// True if the end of the stream `key` has given the message its result.
+bool brings_result(std::span<const stream_state> all, const std::string& key) {
+  const auto* shown = result_among(all);
+  if (shown == nullptr)
+    return false;
+  // `stream.finish` adds nothing to a stream that has ended the message before.
+  const auto ends = has_ended(shown->status)
+                    && (!shown->has_one_end || shown->key == main_stream);
+  return key == (ends ? shown->key : finish_stream);
+}
+
+/// Applies the event `x` to the streams `name` of a channel.
+struct event_rule {
+  result<void> run();
+
+  state& in;
+  const record::head& head;
+  const channel_row& of;
+  const std::string& name;
+  const command::event_put& x;
+  command::applied& res;
+  answer_book book{in, head};
+  /// Streams from before feature level 11 have none.
+  std::optional<keyed::answer_row> answer = {};
+
+private:
+  bool has_one_end() const {
+    return answer && answer->has_one_end;
+  }
+
+  /// A stop and a timeout must also end a message that has reached its limits.
+  bool interrupts() const {
+    return x.silent_since != 0
+           || (has_one_end() && x.event.is_stopped()
+               && x.event.key == main_stream && x.event.content_bytes() == 0);
+  }
+
+  bool ends_all_streams() const {
+    return interrupts()
+           || (has_one_end() && x.event.key == finish_stream
+               && !is_private(x.event.visibility));
+  }
+
+  result<void> change(message_streams all);
+  void note_start(const message_streams& all);
+  result<void> follow_end();
+  void end_open_streams(std::span<stream_state> all);
+  result<void> note_result();
+};
+
+result<void> event_rule::run() {
+  TRY(found, book.find(of, name, x));
+  answer = std::move(found);
+  if (x.silent_since != 0
+      && (!answer || answer->is_ended || answer->position != x.silent_since)) {
+    res.duplicate = true;
+    return {};
+  }
+  TRY(stored, streams_of(in.rows(), of.chan_no, name));
+  const auto timed_out
+    = answer && std::ranges::any_of(stored, &stream_state::has_timed_out);
+  message_streams all{std::move(stored), x.event.key};
+  if (!timed_out && !has_lost_race(x, all, in.mark().feature_level))
+    return change(std::move(all));
+  res.duplicate = true;
+  res.changed = all.own.seq;
+  res.stream = timed_out ? stream_status::error : all.final_status();
+  return {};
+}
+
+result<void> event_rule::change(message_streams all) {
+  if (x.effect == event_effect::append)
+    res.text_offset = static_cast<std::uint32_t>(all.own.text.size());
+  res.duplicate = is_retried_delta(x, all.own);
+  res.error = res.duplicate ? errc::none : check_event(x, all);
+  const auto hidden = in.mark().feature_level >= third_feature_level
+                      && stays_private(x, all.own);
+  const auto changes
+    = !res.duplicate && res.error == errc::none && changes_stream(x, all.own);
+  if (changes && !change_stream(x, head.time, all) && !interrupts())
+    res.error = errc::too_large;
+  if (res.error != errc::none)
+    return {};
+  if ((hidden && mark_private(all.own)) || changes)
+    in.rows().put(stream_row{all.own, of.chan_no, name});
+  if (changes)
+    note_start(all);
+  res.changed = all.own.seq;
+  res.stream = is_delta(x.effect) ? stream_status::open : all.own.status;
+  if (changes && has_ended(all.own.status))
+    TRY(follow_end());
+  if (answer)
+    book.renew(*answer, x.timeout_ms);
+  return {};
+}
+
+void event_rule::note_start(const message_streams& all) {
+  if (!answer || !answer->has_one_end || !all.is_new
+      || x.event.key == finish_stream
+      || (x.event.key == main_stream && all.others == 0))
+    return;
+  in.rows().put(
+    keyed::stream_start_row{of.key, answer->seq, x.event.key,
+                            static_cast<std::uint32_t>(all.others + 1),
+                            static_cast<std::uint32_t>(all.main_bytes)});
+}
+
+/// Call this when the event has ended its stream.
+result<void> event_rule::follow_end() {
   if (in.mark().feature_level < third_feature_level
       || x.effect == event_effect::restore)
     return {};
   TRY(all, streams_of(in.rows(), of.chan_no, name));
-  const auto* shown = result_among(all);
-  // `stream.finish` adds nothing to a stream that has ended before.
-  if (shown == nullptr
-      || x.event.key != (has_ended(shown->status) ? shown->key : finish_stream))
+  for (auto& one : all)
+    one.has_one_end = has_one_end();
+  if (brings_result(all, x.event.key))
+    TRY(note_result());
+  if (ends_all_streams())
+    end_open_streams(all);
+  if (!answer || answer->is_ended || ending_among(all) == nullptr)
     return {};
+  return book.end(*std::exchange(answer, std::nullopt));
+}
+
+/// They get no event of their own, so their last event stays as it is.
+void event_rule::end_open_streams(std::span<stream_state> all) {
+  for (auto& one : all) {
+    if (has_ended(one.status))
+      continue;
+    one.status = x.event.status;
+    one.error = x.event.error;
+    if (one.seq == 0)
+      one.occurred_at = head.time;
+    in.rows().put(stream_row{one, of.chan_no, name});
+  }
+}
+
+/// Gives a streamed message a change number when it has finished, so that a
+/// client which gets no EVENT frames learns its text.
+result<void> event_rule::note_result() {
   TRY(seq, message_of_streams(in.rows(), of.chan_no, name, x.owner_seq));
   if (seq == 0)
     return {};
@@ -202,41 +336,12 @@ result<void> applying::on(const command::event_put& x) {
   if (lost)
     return refuse(errc::not_found);
   if (state_.mark().feature_level < third_feature_level)
-    return add_event(to->row, x, x.client_msg_no);
+    return event_rule{state_, head_, to->row, x.client_msg_no, x, res_}.run();
   TRY(name, streams_name_for(state_, to->row,
                              {x.client_msg_no, x.from_uid, x.owner_seq}));
-  return name ? add_event(to->row, x, *name) : refuse(errc::not_found);
-}
-
-/// Applies a stream event to the streams `name` of a channel.
-result<void> applying::add_event(const channel_row& of,
-                                 const command::event_put& x,
-                                 const std::string& name) {
-  TRY(stored, streams_of(state_.rows(), res_.chan_no, name));
-  message_streams all{std::move(stored), x.event.key};
-  const auto level = state_.mark().feature_level;
-  if (has_lost_race(x, all, level)) {
-    res_.duplicate = true;
-    res_.changed = all.own.seq;
-    res_.stream = all.final_status();
-    return {};
-  }
-  if (x.effect == event_effect::append)
-    res_.text_offset = static_cast<std::uint32_t>(all.own.text.size());
-  res_.duplicate = is_retried_delta(x, all.own);
-  if (auto e = check_event(x, all); e != errc::none && !res_.duplicate)
-    return refuse(e);
-  const auto hidden = level >= third_feature_level && stays_private(x, all.own);
-  const auto changes = !res_.duplicate && changes_stream(x, all.own);
-  if (changes && !change_stream(x, head_.time, all))
-    return refuse(errc::too_large);
-  if ((hidden && mark_private(all.own)) || changes)
-    state_.rows().put(stream_row{all.own, res_.chan_no, name});
-  res_.changed = all.own.seq;
-  res_.stream = is_delta(x.effect) ? stream_status::open : all.own.status;
-  return changes && has_ended(all.own.status)
-           ? note_stream_end(state_, head_, of, name, x)
-           : done{};
+  if (!name)
+    return refuse(errc::not_found);
+  return event_rule{state_, head_, to->row, *name, x, res_}.run();
 }
 
 result<void> drop_message_rows(table_tag<stream_row>,

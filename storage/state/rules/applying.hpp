@@ -64,8 +64,6 @@ private:
   done on(const command::sender_drop& x);
   done on(const command::control_drop& x);
   done on(const command::allowed_drop& x);
-  done add_event(const channel_row& of, const command::event_put& x,
-                 const std::string& name);
   done move_in(const command::append_message& x);
   done move_in_again(channel& to, const command::append_message& x);
 

@@ -1,3 +1,4 @@
+#include "actors/chat/history/message_search.hpp"
 #include "actors/chat/streams/api/event_owner.hpp"
 #include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
@@ -30,6 +31,17 @@ api_error event_refusal(const http_call& call, errc e) {
   }
 }
 
+/// Returns the id of the streamed message of `x`, or 0. Only a message of the
+/// back end has an origin, which would have that id.
+waiting<result<message_id>> find_streamed_id(http_call& call,
+                                             const command::event_put& x) {
+  message_filter fits = [sender = x.from_uid](const stored_message& one) {
+    return (one.body.setting & wire::setting::stream) != 0
+           && (sender.empty() || one.body.from_uid == sender);
+  };
+  return find_id_by_number(call, x.channel, x.client_msg_no, std::move(fits));
+}
+
 /// Completes `x` with the channel, sender, id and sequence number of its
 /// message. Rejects the event if that message may have been removed, because
 /// nothing would remove the event later.
@@ -53,15 +65,24 @@ waiting<result<void, api_error>> attach_event(http_call& call,
     co_return event_refusal(call, errc::not_found);
   x.owner_seq = static_cast<std::uint32_t>(owner->seq);
   x.channel = origin->channel;
-  if (x.from_uid.empty())
-    x.from_uid = origin->from_uid;
   if (x.message_id == 0)
     x.message_id = origin->id;
+  if (x.message_id == 0 && x.owner_seq != 0) {
+    const auto id = co_await find_streamed_id(call, x);
+    if (!id)
+      co_return event_refusal(call, id.error());
+    x.message_id = *id;
+  }
+  if (x.from_uid.empty())
+    x.from_uid = origin->from_uid;
   co_return result<void, api_error>{};
 }
 
 json_response put_event(http_call& call, command::event_put x) {
   CO_TRY(co_await attach_event(call, x));
+  if (call.is_upgraded())
+    x.timeout_ms = static_cast<std::uint64_t>(
+      whole_ms(call.options.config->channel.stream_timeout));
   co_await announce_event(call, x.channel, x.from_uid);
   proposal_list one;
   one.add(x.channel, x);

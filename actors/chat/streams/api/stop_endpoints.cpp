@@ -5,7 +5,7 @@
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
-#include "messages/chat/history/sent_id.hpp"
+#include "messages/chat/streams/stream_commands.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -49,17 +49,11 @@ std::optional<api_error> objection_to_stop(const http_call& call,
 command::event_put stop_event_of(const channel_key& channel,
                                  const stored_message& x,
                                  std::string_view key) {
-  command::event_put res;
-  res.channel = channel;
-  res.client_msg_no = x.body.client_msg_no;
+  auto res = command::event_for(channel, x.seq, x.body);
   res.event.key = key;
   res.event.status = stream_status::cancelled;
   res.event.event_id = stream_state::stop_event_id;
   res.event.event_type = "stream.cancel";
-  res.sent_id = sent_id_of(channel, x.body);
-  res.from_uid = x.body.from_uid;
-  res.message_id = x.body.message_id;
-  res.owner_seq = static_cast<std::uint32_t>(x.seq);
   return res;
 }
 

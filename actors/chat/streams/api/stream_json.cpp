@@ -1,6 +1,7 @@
 #include "actors/chat/streams/api/stream_json.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -34,6 +35,7 @@ std::string stream_summary(const stream_state& x, stream_detail detail) {
   json_object out;
   out.text("event_key", x.key).text("status", shown_status(x));
   number_unless_zero(out, "last_msg_event_seq", x.seq);
+  number_unless_zero(out, "text_offset", x.text_offset);
   if (detail == stream_detail::full && x.content_bytes() > 0)
     out.json("snapshot", snapshot_json(x));
   number_unless_zero(out, "end_reason", x.end_reason);
@@ -89,8 +91,11 @@ std::string streams_json(std::string_view client_msg_no,
                          stream_detail detail) {
   json_object out;
   auto x = std::ranges::find(all, main_stream, &stream_state::key);
+  const auto* shown = result_among(all);
+  if (x != all.end() ? has_ended(x->status)
+                     : shown != nullptr && shown->has_one_end)
+    out.number("end", 1);
   if (x != all.end()) {
-    number_unless_zero(out, "end", has_ended(x->status) ? 1 : 0);
     number_unless_zero(out, "end_reason", x->end_reason);
     add_error_of(*x, out);
     if (detail != stream_detail::none && x->content_bytes() > 0)

@@ -8,6 +8,8 @@
 #include "messages/chat/groups/notes_json.hpp"
 #include "messages/chat/history/change_author_row.hpp"
 #include "messages/chat/polls/poll.hpp"
+#include "messages/chat/search/search_payload.hpp"
+#include "messages/chat/streams/stream_result.hpp"
 #include "messages/text/visible_text.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -20,18 +22,23 @@ namespace jindou::actors::webhooks {
 namespace {
 
 /// Names the sender and the channel in the same way as `msg.notify`.
+void name_changed_message(http::json_object& out, const channel_key& channel,
+                          const stored_message& x) {
+  auto from = http::shown_sender(x);
+  out.number("message_id", x.body.message_id)
+    .text("message_idstr", std::to_string(x.body.message_id))
+    .number("message_seq", x.seq)
+    .text("from_uid", from)
+    .text("channel_id", http::shown_channel_id(channel, from))
+    .number("channel_type", channel.type)
+    .number("timestamp", x.time / 1'000);
+}
+
 std::string change_json(const message_change& x) {
   const auto& body = x.message.body;
-  auto from = http::shown_sender(x.message);
   http::json_object out;
-  out.number("message_id", body.message_id)
-    .text("message_idstr", std::to_string(body.message_id))
-    .number("message_seq", x.message.seq)
-    .text("from_uid", from)
-    .text("channel_id", http::shown_channel_id(x.channel, from))
-    .number("channel_type", x.channel.type)
-    .number("timestamp", x.message.time / 1'000)
-    .text("version", std::to_string(x.message.version))
+  name_changed_message(out, x.channel, x.message);
+  out.text("version", std::to_string(x.message.version))
     .number("updated_at_ms", x.message.updated);
   add_notes_of(out, x.channel.type, x.channel.id);
   if (x.by.kind != command::changer::unknown)
@@ -127,6 +134,42 @@ waiting<result<change_event_page>> read_poll_events(node_call& call,
   co_return res;
 }
 
+std::string_view cause_of_end(const stream_state& x) {
+  if (x.is_stopped())
+    return "stop";
+  return x.has_timed_out() ? "timeout" : "back_end";
+}
+
+change_event event_of_answer(const listed_answer& x, const stream_state& end) {
+  const auto& row = x.row;
+  const auto* shown = shown_among(x.streams);
+  http::json_object out;
+  name_changed_message(out, row.channel, x.message);
+  out.text("client_msg_no", x.message.body.client_msg_no)
+    .base64("payload", x.message.body.payload)
+    .text("status", name_of(end.status))
+    .text("cause", cause_of_end(end))
+    .text("text", shown != nullptr ? search::text_of_stream(*shown) : "")
+    .number("finished_at_ms", row.time);
+  if (!end.error.empty() && !end.has_had_private_event())
+    out.text("error", end.error);
+  add_notes_of(out, row.channel.type, row.channel.id);
+  return {row.position, row.time, out.end(),
+          describe_change({row.position, row.channel, x.message}), row.channel};
+}
+
+waiting<result<change_event_page>> read_answer_events(node_call& call,
+                                                      change_range range) {
+  fetch_answers query{range.group, true, range.after, UINT64_MAX, range.limit};
+  CO_TRY(page, co_await call.read_local(std::move(query)));
+  const auto latest = last_change_of(page.applied);
+  change_event_page res{{}, page.full_at != 0 ? page.full_at : latest, latest};
+  for (const auto& x : page.answers)
+    if (const auto* end = ending_among(x.streams))
+      res.events.push_back(event_of_answer(x, *end));
+  co_return res;
+}
+
 } // namespace
 
 waiting<result<change_event_page>>
@@ -137,6 +180,8 @@ read_change_events(node_call call, hook which, change_range range) {
     co_return co_await read_report_events(call, range);
   if (which == hook::poll_closed)
     co_return co_await read_poll_events(call, range);
+  if (which == hook::finished)
+    co_return co_await read_answer_events(call, range);
   fetch_revisions query{{}, range.after, range.limit, {}, range.group};
   CO_TRY(page, co_await call.read_local(std::move(query)));
   change_event_page res{{}, page.passed, page.latest};

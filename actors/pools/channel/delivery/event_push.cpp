@@ -6,12 +6,15 @@
 namespace jindou::actors {
 
 std::shared_ptr<push_content>
-event_push(byte_span record, const command::applied& done, bool with_private) {
+event_push(byte_span record, const command::applied& done, bool v2_rules) {
   auto any = command::decode(record);
   auto* x = any ? std::get_if<command::event_put>(&*any) : nullptr;
   if (x == nullptr || done.error != errc::none
-      || x->effect == event_effect::restore
-      || (is_private(x->event.visibility) && !with_private))
+      || x->effect == event_effect::restore)
+    return nullptr;
+  const auto is_empty
+    = x->effect == event_effect::append && x->event.text.empty();
+  if (!v2_rules && (is_empty || is_private(x->event.visibility)))
     return nullptr;
   byte_vector json;
   wire::json_writer writer{json};

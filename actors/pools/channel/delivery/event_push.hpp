@@ -9,9 +9,10 @@
 namespace jindou::actors {
 
 /// Builds the push for an applied stream event (`event_put`). Returns null if
-/// `record` is another command, was rejected, only restores a stream, or is
-/// private while `with_private` is false. Pure.
+/// `record` is another command, was rejected or only restores a stream. Without
+/// `v2_rules`, it also returns null for a private event or an empty delta.
+/// Pure.
 std::shared_ptr<push_content>
-event_push(byte_span record, const command::applied& done, bool with_private);
+event_push(byte_span record, const command::applied& done, bool v2_rules);
 
 } // namespace jindou::actors

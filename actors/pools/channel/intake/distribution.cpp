@@ -127,6 +127,17 @@ bool ends_lifetimes(const channel_services& services) {
   return !services.config->node.v2_rules;
 }
 
+/// Lets the entry of a new streamed message say by which rule it ends.
+void add_end_rule(const channel_services& services,
+                  command::append_message& to) {
+  if ((to.setting & wire::setting::stream) == 0
+      || services.config->node.v2_rules || !services.slots->is_upgraded())
+    return;
+  auto details = to.details;
+  details.flags |= command::detail_flags::one_end;
+  to.put_details(details);
+}
+
 /// The id as it was sent; empty if the stored one tells it.
 std::string_view unusual_id_of(const submit_batch& batch) {
   command::append_message m;
@@ -205,6 +216,8 @@ void distribution::build(const channel_services& services,
     }
     if (stored && item.expire != 0 && !is_final && ends_lifetimes(services))
       record.put_details({command::detail_flags::expires});
+    if (stored)
+      add_end_rule(services, record);
     if (item.verdict == errc::none && !item.is_dropped)
       item.verdict = encode_message(services, b.channel, record, item,
                                     stored ? *block : *make_rare().live);

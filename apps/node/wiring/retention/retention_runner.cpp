@@ -140,6 +140,7 @@ actors::waiting<void> retention_runner::sweep_tables(clock::time_point now) {
     options_.health->report_waited_s = open.oldest_waited_s;
   }
   co_await actors::sweep_polls(context_, ages.confirmed());
+  co_await dead_answers_.step(options_.config->channel.stream_timeout);
   co_await old_registrations_.step(ages.confirmed());
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/chat/push/service/push_sweep.hpp"
+#include "actors/chat/streams/service/answer_sweep.hpp"
 #include "actors/services/supervision/service.hpp"
 #include "apps/node/wiring/retention/retention_options.hpp"
 #include "messages/raft/raft_snapshot.hpp"
@@ -26,7 +27,7 @@ raft::log_index held_by_all(const raft_snapshot& cluster, group_id group,
 /// Runs `storage::group_retention` for the groups that this node leads, and
 /// erases removed data. The options `retention.rate` and
 /// `retention.delete-rate` limit its speed. It also runs the sweeps of
-/// `actors/chat/push/service`, and removes stale quotes.
+/// `actors/chat/*/service`, and removes stale quotes.
 class retention_runner final : public actors::service {
 public:
   retention_runner(actors::service_context& context, retention_options options);
@@ -65,6 +66,7 @@ private:
   std::uint8_t next_revocations_ = 0;
   clock::time_point next_report_sweep_;
   actors::push_sweep old_registrations_;
+  actors::answer_sweep dead_answers_{context_, options_.counters};
   std::optional<clock::time_point> paused_since_;
   bool pause_logged_ = false;
   /// True if something has failed since the previous check began.

@@ -5,7 +5,7 @@
 #include "messages/wire/frame.hpp"
 #include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/groups/social_reads.hpp"
-#include "storage/chat/streams/stream_holders.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/chat/users/scans/user_rows.hpp"
 
 #include <algorithm>
@@ -200,8 +200,8 @@ void user_records::add_message(user_scan& scan, user_channel& in) {
   exported_message res{row.key, *std::move(x), {}};
   const auto& body = res.message.body;
   if ((body.setting & wire::setting::stream) != 0)
-    res.streams = scan.or_absent(streams_of_message(
-      scan.rows(), row.chan_no, at_.seq, body.client_msg_no));
+    res.streams = scan.or_absent(streams_for_readers(
+      scan.rows(), scan.level(), row, at_.seq, body.client_msg_no));
   auto bytes = res.message.record.size() + row.key.id.size();
   for (const auto& stream : res.streams)
     bytes += stream.content_bytes();

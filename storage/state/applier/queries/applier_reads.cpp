@@ -27,6 +27,7 @@
 #include "storage/chat/reactions/reaction_news.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
 #include "storage/chat/reports/report_reads.hpp"
+#include "storage/chat/streams/answers.hpp"
 #include "storage/chat/streams/stream_origins.hpp"
 #include "storage/chat/threads/quote_rules.hpp"
 #include "storage/chat/threads/thread_reads.hpp"
