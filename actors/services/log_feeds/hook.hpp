@@ -48,9 +48,9 @@ constexpr std::size_t index_of(hook x) {
 /// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
-    "msg.notify", "agent.notify",  "msg.offline",     "user.onlinestatus",
-    "msg.edited", "msg.deleted",   "channel.changed", "report.created",
-    "msg.veto",   "getSystemUIDs", "msg.push",        "msg.unread",
+    "msg.notify",  "agent.notify",  "msg.offline",     "user.onlinestatus",
+    "msg.edited",  "msg.deleted",   "channel.changed", "report.created",
+    "msg.veto",    "getSystemUIDs", "msg.push",        "msg.unread",
     "poll.closed", "msg.finished"};
   return names[index_of(x)];
 }

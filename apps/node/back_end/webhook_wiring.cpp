@@ -126,10 +126,10 @@ hook_positions_of(const back_end::parts& of, const webhooks::destinations& all,
   for (group_id g = 1; g < of.slots->groups.size(); ++g)
     query.page.cursors.push_back({.group = g, .wanted = false});
   webhooks::start_positions res;
-  for (auto which : {hook::notify, hook::agent, hook::offline, hook::edited,
-                     hook::deleted, hook::channel_changed, hook::report_created,
-                     hook::poll_closed, hook::finished, hook::push,
-                     hook::unread}) {
+  for (auto which :
+       {hook::notify, hook::agent, hook::offline, hook::edited, hook::deleted,
+        hook::channel_changed, hook::report_created, hook::poll_closed,
+        hook::finished, hook::push, hook::unread}) {
     query.value_name = webhooks::position_name(which);
     TRY(page, await_reply<log_page>([&](auto answer) {
           auto one = query;
@@ -151,11 +151,10 @@ void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which :
-         {hook::notify, hook::agent, hook::offline, hook::online_status,
-          hook::edited, hook::deleted, hook::channel_changed,
-          hook::report_created, hook::poll_closed, hook::finished,
-          hook::unread})
+    for (auto which : {hook::notify, hook::agent, hook::offline,
+                       hook::online_status, hook::edited, hook::deleted,
+                       hook::channel_changed, hook::report_created,
+                       hook::poll_closed, hook::finished, hook::unread})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;

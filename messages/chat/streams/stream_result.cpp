@@ -49,8 +49,8 @@ const stream_state* ending_among(std::span<const stream_state> all) {
   if (const auto* stop
       = first_stream_that(all, [](const auto& x) { return x.is_stopped(); }))
     return stop;
-  for (const auto* x : {stream_with_key(all, main_stream),
-                        stream_with_key(all, finish_stream)})
+  for (const auto* x :
+       {stream_with_key(all, main_stream), stream_with_key(all, finish_stream)})
     if (x != nullptr && has_ended(x->status))
       return x;
   return result_among(all);

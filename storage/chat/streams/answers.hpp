@@ -28,9 +28,9 @@ public:
   result<void> begin(const channel& of, const command::append_message& x);
 
   /// Returns the answer that shows the streams `name`, which `x` changes.
-  result<std::optional<keyed::answer_row>>
-  find(const channel_row& of, const std::string& name,
-       const command::event_put& x);
+  result<std::optional<keyed::answer_row>> find(const channel_row& of,
+                                                const std::string& name,
+                                                const command::event_put& x);
 
   /// Stores a sign of life, unless the last one is recent or `x` has ended.
   void renew(const keyed::answer_row& x, std::uint64_t timeout_ms);

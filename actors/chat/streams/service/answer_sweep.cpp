@@ -34,8 +34,7 @@ command::event_put timeout_event_of(const listed_answer& x,
 
 } // namespace
 
-answer_sweep::answer_sweep(const service_context& context,
-                           metrics_ptr counters)
+answer_sweep::answer_sweep(const service_context& context, metrics_ptr counters)
     : context_(context), counters_(std::move(counters)) {
   // nop
 }
