@@ -76,6 +76,7 @@ struct submit_batch {
   channel_key channel;
   /// The id as the sender gave it; RECV shows this one.
   std::string channel_id;
+  /// The shell reads it from another thread while the batch is in a queue.
   std::string from_uid;
   /// Null when the messages came over HTTP.
   session_ptr from;
@@ -210,6 +211,12 @@ inline event_type event_of(const channel_batch& x) {
     return what->wanted ? event_type::sub : event_type::unsub;
   return std::holds_alternative<history_request>(x) ? event_type::sync
                                                     : event_type::distribute;
+}
+
+/// Returns the sender that the shell shows for a batch that waits, or null.
+inline const std::string* queued_sender_of(const channel_batch& x) {
+  const auto* submit = std::get_if<submit_batch>(&x);
+  return submit == nullptr ? nullptr : &submit->from_uid;
 }
 
 using channel_delivery = delivery<channel_batch>;

@@ -24,6 +24,8 @@ public:
     queued_.places = places;
     if constexpr (requires { event_of(content); })
       queued_.kind = event_of(content);
+    if constexpr (requires { queued_sender_of(content); })
+      queued_.sender = queued_sender_of(content);
   }
 
   delivery(const delivery&) = delete;

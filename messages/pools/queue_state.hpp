@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstdint>
 #include <mutex>
+#include <string>
 #include <vector>
 
 namespace jindou {
@@ -22,6 +23,17 @@ struct queued {
   std::int64_t arrived_ns = 0;
   queued* before = nullptr;
   queued* behind = nullptr;
+  /// Who has sent its messages, or null. Other threads read the text, so it
+  /// must not change while the batch stands in the line.
+  const std::string* sender = nullptr;
+};
+
+/// A copy of a `queued` for the shell.
+struct queued_copy {
+  event_type kind;
+  std::int64_t places = 0;
+  std::int64_t arrived_ns = 0;
+  std::string sender;
 };
 
 /// What any thread may know of an actor without asking it: how many events
@@ -102,12 +114,13 @@ public:
   }
 
   /// Copies the first `n` of the line.
-  std::vector<queued> head(std::size_t n) const {
-    std::vector<queued> res;
+  std::vector<queued_copy> head(std::size_t n) const {
+    std::vector<queued_copy> res;
     res.reserve(n);
     std::lock_guard guard{mx_};
     for (auto* x = first_; x != nullptr && res.size() < n; x = x->behind)
-      res.push_back({x->kind, x->places, x->arrived_ns});
+      res.push_back({x->kind, x->places, x->arrived_ns,
+                     x->sender == nullptr ? std::string{} : *x->sender});
     return res;
   }
 

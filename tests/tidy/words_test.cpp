@@ -252,6 +252,8 @@ const std::vector<exception> exceptions{
    "io threads and actors look up actors, in shards"},
   {"actors/basics/recording/trace_memory.hpp", "std::mutex",
    "threads hand in full chunks and take fresh ones, not their records"},
+  {"actors/basics/recording/stream_traces.hpp", "std::mutex",
+   "the threads of HTTP add stream events, and the shell reads them"},
   {"actors/basics/recording/user_history.hpp", "std::mutex",
    "all threads count rejections and look for erasures, and the shell reads"},
   {"actors/basics/recording/user_history.cpp", "std::mutex",

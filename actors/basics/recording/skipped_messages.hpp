@@ -4,6 +4,7 @@
 #include "messages/basics/reply.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,9 @@ struct skipped_report {
   std::size_t failed = 0;
   /// The numbers of Raft groups whose list could not be read or changed.
   std::size_t groups_unreadable = 0, groups_unsaved = 0;
+  /// The message of the requested channel that this node retries. `at_ms`,
+  /// `status` and `outcome` describe its last failure.
+  std::optional<skipped_message> retried = {};
 };
 
 /// A shell command about the list of skipped messages.
@@ -38,6 +42,8 @@ struct skipped_request {
   /// 0 selects all messages.
   message_id id = 0;
   reply_ptr<skipped_report> answer;
+  /// Also asks for the message of this channel that is being retried.
+  std::optional<channel_key> channel = {};
 };
 
 } // namespace jindou::actors

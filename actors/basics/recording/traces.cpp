@@ -229,7 +229,7 @@ traces::push traces::push_that(session::pushed how) {
 
 void traces::pushed(const push_content& x, std::span<const push_to> to,
                     std::int64_t since_us) {
-  if (!memory_.is_on())
+  if (!memory_.is_on() || x.items.empty())
     return;
   auto now = steady_us();
   auto n = ids_of(x);

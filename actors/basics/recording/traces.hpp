@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/basics/recording/stream_traces.hpp"
 #include "actors/basics/recording/trace_memory.hpp"
 #include "messages/log/changes/apply_observer.hpp"
 #include "messages/pools/channel.hpp"
@@ -38,7 +39,9 @@ std::uint32_t trace_no_of(const wire::send_frame& x);
 /// the functions.
 class traces {
 public:
-  explicit traces(std::size_t bytes_max) : memory_(bytes_max) {
+  explicit traces(std::size_t bytes_max)
+      : memory_(bytes_max - stream_share(bytes_max)),
+        streams_(stream_share(bytes_max)) {
     // nop
   }
 
@@ -97,7 +100,7 @@ public:
 
   /// Records that a pusher (delivery actor) has finished sending `x` to the
   /// connections in `to`. It started at `since_us`. A receiver with no
-  /// connection in `to` was offline.
+  /// connection in `to` was offline. An EVENT leaves no record.
   void pushed(const push_content& x, std::span<const push_to> to,
               std::int64_t since_us);
 
@@ -125,11 +128,22 @@ public:
     return memory_.look();
   }
 
+  stream_traces& streams() {
+    return streams_;
+  }
+
 private:
+  /// Stream events get a sixteenth of the memory, in whole chunks.
+  static constexpr std::size_t stream_share(std::size_t bytes_max) {
+    constexpr auto chunk_bytes = sizeof(trace_memory::chunk);
+    return bytes_max / 16 / chunk_bytes * chunk_bytes;
+  }
+
   void note_list(trace_event what, const subscriber_change& x,
                  std::span<const std::string> uids);
 
   trace_memory memory_;
+  stream_traces streams_;
   std::atomic<std::uint32_t> last_http_no_{0};
 };
 

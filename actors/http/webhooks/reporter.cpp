@@ -8,6 +8,7 @@
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -79,7 +80,8 @@ reporter::reporter(service_context& context, feed_services of,
     else if (reports_changes(which))
       add<change_feed>(which, services(), which, groups);
     else
-      add<notify_feed>(which, services(), which, groups, std::ref(*skipped_));
+      notify_feeds_.push_back(add<notify_feed>(which, services(), which, groups,
+                                               std::ref(*skipped_)));
   if (all.has(hook::online_status))
     add<status_feed>(hook::online_status, services(), &memory_->sessions);
   if (all.has(hook::data_source))
@@ -106,7 +108,21 @@ void reporter::open_skipped_list(const destinations& all) {
 }
 
 void reporter::run_command(const skipped_request& x) {
-  skipped_->run(x);
+  if (!x.channel)
+    return skipped_->run(x);
+  // A message enters the list before its retries end, so this order finds it.
+  std::optional<skipped_message> retried;
+  for (const auto* one : notify_feeds_)
+    if (!retried)
+      retried = one->retried_in(*x.channel);
+  auto both = x;
+  both.answer = make_reply<skipped_report>(
+    [to = x.answer, retried](result<skipped_report> report) {
+      if (report)
+        report->retried = retried;
+      to->answer(std::move(report));
+    });
+  skipped_->run(both);
 }
 
 void reporter::before_step() {

@@ -10,9 +10,11 @@
 #include "messages/pools/push.hpp"
 
 #include <atomic>
+#include <vector>
 
 namespace jindou::actors::webhooks {
 
+class notify_feed;
 class offline_feed;
 class skipped_list;
 
@@ -67,6 +69,7 @@ private:
   reporter_memory_ptr memory_;
   std::shared_ptr<hook_health> health_;
   std::unique_ptr<skipped_list> skipped_;
+  std::vector<const notify_feed*> notify_feeds_;
 };
 
 } // namespace jindou::actors::webhooks

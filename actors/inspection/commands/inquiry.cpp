@@ -5,6 +5,7 @@
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/stored/receiver_reads.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "actors/inspection/trace_queries/webhook_story.hpp"
 #include "actors/inspection/trace_queries/why_table.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/pools/channel/channel_options.hpp"
@@ -22,6 +23,9 @@
 namespace jindou::actors::inspection {
 
 namespace {
+
+/// The other answers must not wait for a webhook service that is stuck.
+constexpr std::chrono::milliseconds webhook_wait_max{500};
 
 double seconds(std::int64_t ns) {
   return static_cast<double>(ns) * 1e-9;
@@ -80,6 +84,7 @@ private:
   std::int64_t steady_us_of(std::uint64_t cluster_ms) const;
   std::vector<connection_id> open_connections() const;
   void explain(table& to) const;
+  waiting<void> explain_webhook(table& to) const;
   std::pair<std::string, std::string> where_it_waits(cause why) const;
 
   shell_call& call_;
@@ -130,6 +135,7 @@ waiting<table> inquiry::run() {
   facts_.stale = facts_.stale || call_.stale();
   auto res = why_table(facts_, uid_, channel_, now_);
   explain(res);
+  co_await explain_webhook(res);
   co_return res;
 }
 
@@ -333,6 +339,20 @@ void inquiry::explain(table& to) const {
       ? fmt::format("Message traces are available for the last {:.0f} s.",
                     seconds(traced_us * 1'000))
       : "This node keeps no traces. See inspection.trace-bytes-max.");
+}
+
+waiting<void> inquiry::explain_webhook(table& to) const {
+  const auto& kept = facts_.kept;
+  if (!of_.skipped || !kept || kept->id == 0)
+    co_return;
+  const auto& loop = call_.asked.loop;
+  const pending_replies<skipped_report> replies{
+    loop, loop->now() + webhook_wait_max, 1};
+  of_.skipped({.id = kept->id, .answer = replies.reply(), .channel = channel_});
+  if (const auto report = co_await replies.one())
+    add_webhook_story(to, *report, kept->seq);
+  else
+    to.notes.emplace_back("Webhook: Its service has not responded in time.");
 }
 
 std::pair<std::string, std::string> inquiry::where_it_waits(cause why) const {

@@ -36,7 +36,16 @@ result<lease_ptr, std::string> lease_of(const node_parts& of,
   return of.channels->find(directory_key(std::get<channel_key>(which))).lease;
 }
 
-table queue_of(const lease& lease, std::size_t head) {
+/// The messages in the queue of a user are that user's own.
+std::string waiting_sender(const queued_copy& x, std::string_view actor) {
+  if (x.kind != event_type::on_send)
+    return x.sender;
+  const auto name = read_actor_name(actor);
+  const auto* user = name ? std::get_if<user_name>(&*name) : nullptr;
+  return user != nullptr ? user->uid : x.sender;
+}
+
+table queue_of(const lease& lease, std::string_view actor, std::size_t head) {
   auto now = steady_ns();
   table res;
   res.facts = {{"events", std::to_string(lease.depth()), kind::number}};
@@ -48,12 +57,14 @@ table queue_of(const lease& lease, std::size_t head) {
   res.columns = {{"place", kind::number},
                  {"event"},
                  {"events", kind::number},
-                 {"age", kind::duration}};
+                 {"age", kind::duration},
+                 {"from"}};
   std::int64_t before = 0;
   for (auto& x : lease.head(head)) {
     res.rows.push_back(
       {std::to_string(before + 1), std::string{to_string(x.kind)},
-       std::to_string(x.places), std::to_string(now - x.arrived_ns)});
+       std::to_string(x.places), std::to_string(now - x.arrived_ns),
+       waiting_sender(x, actor)});
     before += x.places;
   }
   if (auto all = lease.depth(); res.rows.size() == head && before < all)
@@ -85,7 +96,8 @@ void add_queue_command(registry& to, const node_parts& of) {
         ended(outcome::ok,
               r.arguments[0] + " is not in memory, so no events wait for it."));
     auto head = r.number("head", 20);
-    answer->answer(queue_of(**lease, static_cast<std::size_t>(head)));
+    answer->answer(
+      queue_of(**lease, r.arguments[0], static_cast<std::size_t>(head)));
   };
   to.add(std::move(x));
 }

@@ -9,6 +9,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <utility>
 
@@ -60,8 +61,12 @@ void answer_slow(const node_parts& of, const request& x,
   auto since = std::max(seen.exact_since_us,
                         now.steady_us - x.time("since", slow_time) / 1us);
   message_traces all{seen, since, [](auto&) { return true; }};
-  auto res = slowest(all.slowest(*rows, now.steady_us), *rows, now);
-  res.total = all.size();
+  const auto events = of.traces->streams().find(
+    [since](const stream_trace& one) { return one.began_us >= since; });
+  auto listed = all.slowest(*rows, now.steady_us);
+  std::ranges::transform(events, std::back_inserter(listed), stages_of);
+  auto res = slowest(listed, *rows, now);
+  res.total = all.size() + events.size();
   res.notes.push_back(since_in_words(seen, now, since));
   answer->answer(std::move(res));
 }
@@ -78,6 +83,7 @@ table tapped_table(const node_parts& of, const request& x,
   auto time = x.time("for", tap_time_default);
   auto left = static_cast<std::size_t>(x.number("max", tap_events_default));
   tapped found{of.traces->look(), what};
+  found.add_stream_events(of.traces->streams());
   auto res = rows_of(found.all(), std::min(left, rows_max), now);
   left -= res.rows.size();
   auto passed = std::chrono::microseconds{what.until_us - what.after_us};

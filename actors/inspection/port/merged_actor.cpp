@@ -41,6 +41,25 @@ const node_answer* find_usage_error(const std::vector<node_answer>& all) {
   return at == all.end() ? nullptr : &*at;
 }
 
+/// True if `x` has the first columns of `all`. A node of the previous release
+/// lacks the columns that were appended since.
+bool has_first_columns(const table& x, const table& all) {
+  const auto ends = std::ranges::mismatch(x.columns, all.columns, {},
+                                          &column::name, &column::name);
+  return !x.columns.empty() && ends.in1 == x.columns.end();
+}
+
+void append_rows(table& to, table& from) {
+  if (has_first_columns(to, from))
+    to.columns = from.columns;
+  if (!has_first_columns(from, to))
+    return;
+  to.total += from.total;
+  std::ranges::move(from.rows, std::back_inserter(to.rows));
+  for (auto& row : to.rows)
+    row.resize(to.columns.size());
+}
+
 } // namespace
 
 table merged_actor(std::vector<node_answer> all, node_id self) {
@@ -62,10 +81,7 @@ table merged_actor(std::vector<node_answer> all, node_id self) {
   res.columns = best.said.columns;
   res.notes = best.said.notes;
   for (auto& x : all) {
-    if (x.said.columns.size() == res.columns.size()) {
-      res.total += x.said.total;
-      std::ranges::move(x.said.rows, std::back_inserter(res.rows));
-    }
+    append_rows(res, x.said);
     if (&x != &best && is_in_memory(x))
       res.notes.push_back(other_actor(x));
   }

@@ -1,5 +1,6 @@
 #include "actors/inspection/port/merged_why.hpp"
 
+#include "actors/inspection/trace_queries/webhook_story.hpp"
 #include "actors/inspection/trace_queries/why_table.hpp"
 
 #include <algorithm>
@@ -50,6 +51,9 @@ table merged_why(std::vector<node_answer> all, const request& asked,
     if (!doubt.empty())
       withdraw_answer(best.said, doubt);
   }
+  for (const auto& x : all)
+    if (fact_in(x.said, "seq") == fact_in(best.said, "seq"))
+      adopt_webhook_story(best.said, x.said);
   if (&best != &all.front())
     std::swap(best, all.front());
   return merged(std::move(all), asked);

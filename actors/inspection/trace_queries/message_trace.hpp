@@ -93,6 +93,8 @@ struct message_trace : message_progress {
   channel_key channel;
   std::string client_msg_no;
   bool over_http = false;
+  /// True if the stages are those of one stream event of the message.
+  bool is_stream_event = false;
 };
 
 /// Joins the trace records into one `message_trace` for each message. The

@@ -15,7 +15,25 @@ clock_pair clock_pair::read() {
   return {actors::steady_us(), duration_cast<milliseconds>(wall).count()};
 }
 
+message_trace stages_of(const stream_trace& x) {
+  message_trace res;
+  res.began_us = x.began_us;
+  res.end_of(stage::permission) = x.found_us;
+  res.end_of(stage::channel_queue) = x.proposed_us;
+  res.end_of(stage::log) = res.end_of(stage::apply) = x.ended_us;
+  res.id = x.id;
+  res.verdict = x.verdict;
+  res.from_uid = x.from_uid;
+  res.channel = x.channel;
+  res.is_stream_event = true;
+  return res;
+}
+
 std::string state_of(const message_trace& x) {
+  if (x.is_stream_event)
+    return x.verdict == errc::none
+             ? "stream event"
+             : "stream event: " + std::string{to_string(x.verdict)};
   if (!x.is_answered())
     return "in " + std::string{to_string(x.reached())};
   if (x.verdict != errc::none)

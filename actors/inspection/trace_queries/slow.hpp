@@ -30,8 +30,12 @@ struct clock_pair {
 table slowest(const std::vector<message_trace>& of, std::size_t limit,
               const clock_pair& now);
 
+/// Returns the waits of a stream event as the stages of a message.
+message_trace stages_of(const stream_trace& x);
+
 /// Returns the state of a message as `slow` shows it: `done`, the reason for
-/// its rejection, or its current stage, such as `in log`.
+/// its rejection, or its current stage, such as `in log`. A stream event has
+/// `stream event`, followed by the reason if it was rejected.
 std::string state_of(const message_trace& x);
 
 } // namespace jindou::actors::inspection

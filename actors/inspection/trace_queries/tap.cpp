@@ -3,6 +3,8 @@
 #include "actors/inspection/trace_queries/message_trace.hpp"
 #include "messages/basics/hash.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -39,6 +41,17 @@ std::string connection(connection_id x) {
   return "connection " + std::to_string(x);
 }
 
+std::string about_stream_event(const stream_trace& x) {
+  auto res = fmt::format("{} ({}) from {}, {} ms", x.type, x.key, x.from_uid,
+                         (x.ended_us - x.began_us) / 1'000);
+  if (const auto waited_ms = (x.proposed_us - x.found_us) / 1'000;
+      waited_ms != 0)
+    res += fmt::format(", of which {} ms in the channel's queue", waited_ms);
+  if (x.verdict != errc::none)
+    res += ": " + std::string{to_string(x.verdict)};
+  return res;
+}
+
 } // namespace
 
 tapped::tapped(const trace_memory::view& from, const tap_question& what)
@@ -60,6 +73,20 @@ tapped::tapped(const trace_memory::view& from, const tap_question& what)
     what.after_us);
   std::stable_sort(all_.begin(), all_.end(),
                    [](auto& a, auto& b) { return a.at_us < b.at_us; });
+}
+
+void tapped::add_stream_events(const stream_traces& from) {
+  const auto* user = std::get_if<user_name>(&what_.of);
+  const auto events = from.find([&](const stream_trace& x) {
+    return x.ended_us > what_.after_us && x.ended_us <= what_.until_us
+           && (user != nullptr ? x.from_uid == user->uid
+                               : x.channel == std::get<channel_key>(what_.of));
+  });
+  all_.reserve(all_.size() + events.size());
+  for (const auto& x : events)
+    all_.push_back({x.ended_us, "stream event", spell(x.channel), x.id,
+                    about_stream_event(x)});
+  std::ranges::stable_sort(all_, {}, &event::at_us);
 }
 
 bool tapped::is_mine(const read_trace& x) const {

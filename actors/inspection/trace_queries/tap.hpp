@@ -47,6 +47,9 @@ public:
 
   tapped(const trace_memory::view& from, const tap_question& what);
 
+  /// Adds the stream events that the user has sent, or those of the channel.
+  void add_stream_events(const stream_traces& from);
+
   const std::vector<event>& all() const {
     return all_;
   }

@@ -1,4 +1,6 @@
+#include "actors/basics/steady_ms.hpp"
 #include "actors/chat/streams/api/event_owner.hpp"
+#include "actors/chat/streams/api/event_proposal.hpp"
 #include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -61,11 +63,9 @@ waiting<result<void, api_error>> attach_event(http_call& call,
 }
 
 json_response put_event(http_call& call, command::event_put x) {
+  const auto began_us = steady_us();
   CO_TRY(co_await attach_event(call, x));
-  co_await announce_event(call, x.channel, x.from_uid);
-  proposal_list one;
-  one.add(x.channel, x);
-  auto done = co_await call.propose_all(std::move(one));
+  auto done = co_await propose_event(call, x, began_us);
   if (!done)
     co_return event_refusal(call, done.error());
   co_return json_object{}

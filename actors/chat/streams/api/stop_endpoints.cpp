@@ -1,4 +1,6 @@
+#include "actors/basics/steady_ms.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/streams/api/event_proposal.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
@@ -76,10 +78,7 @@ waiting<result<stream_status>> stop_shown_stream(http_call& call,
   const auto* shown = shown_among(streams.front());
   const auto event
     = stop_event_of(channel, x, shown != nullptr ? shown->key : main_stream);
-  co_await announce_event(call, channel, event.from_uid);
-  proposal_list one;
-  one.add(channel, event);
-  CO_TRY(done, co_await call.propose_all(std::move(one)));
+  CO_TRY(done, co_await propose_event(call, event, steady_us()));
   if (!done.front().duplicate)
     call.options.counters->add(counter::streams_stopped);
   co_return done.front().stream;

@@ -29,6 +29,8 @@ void notify_feed::step(bool stopping) {
   watch_other_nodes();
   std::erase_if(unreported_,
                 [&](auto& x) { return !positions_.leads(x.first); });
+  std::erase_if(failures_,
+                [&](auto& x) { return !still_blocks(x.first, x.second); });
   leave_out_lost_groups();
   if (busy_ || probe_.busy())
     return;
@@ -86,6 +88,22 @@ webhook_backlog notify_feed::backlog() const {
         res.lag_ms = std::max(res.lag_ms, now - x.oldest_ms);
   }
   return res;
+}
+
+std::optional<skipped_message>
+notify_feed::retried_in(const channel_key& channel) const {
+  for (const auto& [where, x] : failures_)
+    if (x.of.channel == channel && still_blocks(where, x))
+      return x.of;
+  return std::nullopt;
+}
+
+bool notify_feed::still_blocks(channel_place where, const failure& x) const {
+  if (!positions_.reports(where.first))
+    return false;
+  const auto& held = positions_.progress(where.first).held;
+  const auto i = held.find(where.second);
+  return i != held.end() && i->second.blocked && i->second.passed < x.index;
 }
 
 rejection::context notify_feed::context() const {

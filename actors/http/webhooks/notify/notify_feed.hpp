@@ -5,7 +5,9 @@
 #include "actors/http/webhooks/retry_pace.hpp"
 #include "actors/services/log_feeds/log_positions.hpp"
 
+#include <map>
 #include <optional>
+#include <utility>
 
 namespace jindou::actors::webhooks {
 
@@ -36,6 +38,9 @@ public:
   }
 
   webhook_backlog backlog() const override;
+
+  /// Returns the message that blocks a channel, with its last failure.
+  std::optional<skipped_message> retried_in(const channel_key& channel) const;
 
 private:
   /// The purposes for which a page is read. They take turns.
@@ -93,6 +98,15 @@ private:
     backoff pause;
   };
 
+  /// The last failure of the message at a log index.
+  struct failure {
+    record::log_index index = 0;
+    skipped_message of;
+  };
+  /// A Raft group, and the number of a channel in it.
+  using channel_place = std::pair<group_id, std::uint32_t>;
+
+  bool still_blocks(channel_place where, const failure& x) const;
   rejection::context context() const;
   std::size_t request_size() const;
   held_channel* held_of(const logged_message& x);
@@ -136,6 +150,8 @@ private:
   channel_probe probe_;
   skipped_list& skipped_;
   std::map<group_id, unreported> unreported_;
+  /// One entry for each blocked channel. Only the shell reads them.
+  std::map<channel_place, failure> failures_;
   std::optional<open_page> page_;
   /// The page of a slow retry that is in flight. Other pages do not wait for
   /// it.

@@ -264,6 +264,10 @@ void notify_feed::block(const logged_message& x, const response& answer) {
   auto at = context();
   auto& state = held.blocked.value();
   state.fail(answer, page_->sent_ms, at);
+  failures_[{x.group, x.stored.body.chan_no}]
+    = {x.index,
+       {x.stored.body.message_id, x.channel, x.stored.seq, services_.now_ms(),
+        answer.status, answer.summary()}};
   if (state.needs_warning(at) && may_log()) {
     state.note_warning();
     log().warn("[webhook-rejected] the back end did not accept {} of {}: {}. "

@@ -54,6 +54,7 @@ export const states = {
   removed: ['Removed', '已清理', 'plain'],
   none: ['Not found', '不存在', 'plain'],
   done: ['Done', '已完成', 'good'],
+  'stream event': ['Stream event', '流式事件', 'info'],
   'in read': ['Being read', '读取中', 'warn'],
   'in user_queue': ['In the user queue', '在用户队列中', 'warn'],
   'in permission': ['Being checked', '校验中', 'warn'],

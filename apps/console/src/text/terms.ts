@@ -81,6 +81,7 @@ export const tapEvents = {
   'proposed to the log': ['Proposed to the Raft log', '提交给 Raft 日志'],
   answered: ['Responded to the sender', '已答复发送方'],
   'taken as read marks': ['Taken as read marks', '作为已读标记处理'],
+  'stream event': ['Stream event', '流式事件'],
   pushed: ['Pushed', '已推送'],
   'push queue full': ['Push queue full', '推送队列已满'],
   acknowledged: ['Acknowledged', '已确认'],

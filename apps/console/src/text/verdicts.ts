@@ -8,6 +8,22 @@ export interface Verdict {
   meaning: Phrase;
 }
 
+/** The fact `webhook`. */
+export const webhookStates = {
+  retried: [
+    'The back end has not accepted the webhook for this message. The node tries again.',
+    '后端尚未接受这条消息的 Webhook，节点会继续重试。',
+  ],
+  waiting: [
+    'The webhook waits, because the back end has not accepted an earlier message of this channel.',
+    '后端尚未接受该频道中更早的一条消息，因此这条消息的 Webhook 仍在等待。',
+  ],
+  skipped: [
+    'The back end has rejected the webhook for this message, and the node has skipped it.',
+    '后端拒绝了这条消息的 Webhook，节点已将其跳过。',
+  ],
+} satisfies Record<string, Phrase>;
+
 export const verdicts: Record<string, Verdict> = {
   'acknowledged': {
     tone: 'good',

@@ -57,6 +57,18 @@ TEST(merged_actor_test, prefers_the_longest_queue_and_then_this_node) {
   EXPECT_EQ(chosen("9"), "2");
 }
 
+TEST(merged_actor_test, keeps_the_rows_of_a_node_that_lacks_a_new_column) {
+  const auto old = ben_at(1, "9", {{"session:7", "d", "a"}});
+  auto fresh = ben_at(2, "1", {{"session:8", "e", "b", "ann"}});
+  fresh.said.columns.push_back({"from"});
+  const std::vector<std::string> padded{"1", "session:7", "d", "a", ""};
+  const std::vector<std::string> whole{"2", "session:8", "e", "b", "ann"};
+  const auto x = merged_actor({old, fresh}, 1);
+  EXPECT_EQ(x.columns.back().name, "from");
+  EXPECT_EQ(x.rows, (cell_rows{padded, whole}));
+  EXPECT_EQ(merged_actor({fresh, old}, 1).rows, (cell_rows{whole, padded}));
+}
+
 TEST(merged_actor_test, fails_for_a_wrong_name_and_if_no_node_responds) {
   EXPECT_EQ(merged_actor({silent_node(2)}, 1).end, outcome::failed);
   EXPECT_EQ(

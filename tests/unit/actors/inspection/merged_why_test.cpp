@@ -1,4 +1,5 @@
 #include "actors/inspection/port/merged_why.hpp"
+#include "actors/inspection/trace_queries/webhook_story.hpp"
 
 #include <gtest/gtest.h>
 
@@ -44,6 +45,34 @@ TEST_F(merged_why_test, denies_no_delivery_without_every_node) {
     EXPECT_EQ(merge(says(x), says(x), false), "not remembered: one_node");
   }
   EXPECT_EQ(merge(not_found, silent), "not remembered: silent");
+}
+
+TEST_F(merged_why_test, takes_the_webhook_from_the_node_that_retries_it) {
+  skipped_report report;
+  report.retried = skipped_message{7, {2, "g1"}, 1, 5, 500, "status 500"};
+  auto leader = says("off line");
+  add_webhook_story(leader.said, report, 1);
+  const auto x = merged_why({leader, says("acknowledged"), leader}, {}, true);
+  EXPECT_EQ(fact_in(x, "answer"), "acknowledged");
+  EXPECT_EQ(fact_in(x, "webhook"), "retried");
+  EXPECT_EQ(fact_in(x, "webhook_status"), "500");
+  EXPECT_EQ(x.notes, leader.said.notes);
+}
+
+TEST_F(merged_why_test, says_what_the_webhook_does_with_each_message) {
+  skipped_report report;
+  report.retried = skipped_message{7, {2, "g1"}, 2, 5, 0, "timeout"};
+  const auto story = [&report](message_seq seq) {
+    table x;
+    add_webhook_story(x, report, seq);
+    return fact_in(x, "webhook") + "," + fact_in(x, "webhook_status") + ","
+           + fact_in(x, "webhook_waits_for");
+  };
+  EXPECT_EQ(story(1), ",,");
+  EXPECT_EQ(story(2), "retried,,");
+  EXPECT_EQ(story(3), "waiting,,2");
+  report.messages.push_back({7, {2, "g1"}, 2, 6, 400});
+  EXPECT_EQ(story(2), "skipped,400,");
 }
 
 TEST_F(merged_why_test, keeps_what_one_node_can_prove) {

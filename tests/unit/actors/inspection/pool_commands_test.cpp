@@ -92,6 +92,7 @@ TEST_F(pool_commands_test, shows_what_waits_for_a_user_oldest_first) {
   ASSERT_EQ(queue.rows.size(), 2u);
   EXPECT_EQ(cell(queue, 0, "event"), "OnSend");
   EXPECT_EQ(cell(queue, 0, "events"), "2");
+  EXPECT_EQ(cell(queue, 0, "from"), "a");
   EXPECT_EQ(cell(queue, 1, "place"), "3");
   EXPECT_GE(std::stoll(cell(queue, 0, "age")),
             std::stoll(cell(queue, 1, "age")));

@@ -46,6 +46,22 @@ TEST(slow_test, counts_what_still_waits_up_to_now) {
   EXPECT_EQ(cell(res, 0, "message_id"), "");
 }
 
+TEST(slow_test, lists_a_stream_event_with_its_wait_for_the_channel) {
+  stream_trace x{{2, "g1"}, "bot", "stream.delta", "main", 9};
+  x.began_us = 1'000;
+  x.found_us = 1'010;
+  x.proposed_us = 501'010;
+  x.ended_us = 501'050;
+  const auto res = slowest({message(900, 2), stages_of(x)}, 5, now);
+  EXPECT_EQ(cell(res, 0, "message_id"), "9");
+  EXPECT_EQ(cell(res, 0, "state"), "stream event");
+  EXPECT_EQ(cell(res, 0, "total"), "500050000");
+  EXPECT_EQ(cell(res, 0, "channel_queue"), "500000000");
+  EXPECT_EQ(cell(res, 0, "log"), "40000");
+  x.verdict = errc::denied;
+  EXPECT_EQ(state_of(stages_of(x)), "stream event: denied");
+}
+
 TEST(slow_test, shows_why_a_message_was_rejected) {
   auto x = message(1, 7);
   x.verdict = errc::denied;

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace jindou::test {
 namespace {
 
@@ -56,6 +58,52 @@ TEST_F(tap_test, follows_what_a_user_sends_and_gets) {
             (texts{"logged in", "pushed", "acknowledged"}));
   EXPECT_EQ(events(user_name{"u1"}, {1}).front(), "read");
   EXPECT_TRUE(events(user_name{"u3"}).empty());
+}
+
+/// Returns a stream event of `bot` in g1 that has waited for its channel.
+actors::stream_trace delta_that_waited(std::int64_t waited_us) {
+  actors::stream_trace x{{2, "g1"}, "bot", "stream.delta", "main", 9};
+  x.began_us = x.found_us = 1'000;
+  x.proposed_us = 1'000 + waited_us;
+  x.ended_us = 3'000 + waited_us;
+  return x;
+}
+
+TEST_F(tap_test, shows_the_stream_events_of_a_channel_and_of_their_sender) {
+  to.streams().add(delta_that_waited(4'000'000));
+  to.streams().add(delta_that_waited(0));
+  const auto about = [this](actor_name of, std::int64_t after_us = 0) {
+    const tap_question what{std::move(of), {}, after_us, 5'000'000};
+    tapped found{to.look(), what};
+    found.add_stream_events(to.streams());
+    texts res(found.all().size());
+    std::ranges::transform(found.all(), res.begin(), &tapped::event::about);
+    return res;
+  };
+  const texts both{"stream.delta (main) from bot, 2 ms",
+                   "stream.delta (main) from bot, 4002 ms, of which 4000 ms in "
+                   "the channel's queue"};
+  EXPECT_EQ(about(channel_key{2, "g1"}), both);
+  EXPECT_EQ(about(user_name{"bot"}), both);
+  EXPECT_EQ(about(user_name{"bot"}, 3'000), texts{both[1]});
+  EXPECT_TRUE(about(channel_key{2, "g2"}).empty());
+  EXPECT_TRUE(about(user_name{"u1"}).empty());
+}
+
+TEST_F(tap_test, keeps_messages_and_slow_events_in_a_flood_of_stream_events) {
+  accept(1, "n", 2'001);
+  to.streams().add(delta_that_waited(actors::slow_stream_event_us));
+  const std::vector<traces::push_to> readers(100);
+  for (int i = 0; i < 20'000; ++i) {
+    to.streams().add(delta_that_waited(0));
+    to.pushed({}, readers, actors::steady_us());
+  }
+  EXPECT_EQ(events(channel_key{2, "g1"}).size(), 4U);
+  const auto kept = to.streams().find([](const auto&) { return true; });
+  EXPECT_LT(kept.size() * sizeof(actors::stream_trace), bytes_max / 16);
+  EXPECT_EQ(std::ranges::count(kept, 3'000 + actors::slow_stream_event_us,
+                               &actors::stream_trace::ended_us),
+            1);
 }
 
 TEST_F(tap_test, begins_where_the_last_look_ended) {

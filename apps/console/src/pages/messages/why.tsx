@@ -15,7 +15,13 @@ import { Cause, EventKind } from '../../parts/user_events';
 import { rejections } from '../../text/causes';
 import { lookUp, say, t } from '../../text/language';
 import { announcements } from '../../text/pushes';
-import { missingEvidence, senderLabel, type Verdict, verdicts } from '../../text/verdicts';
+import {
+  missingEvidence,
+  senderLabel,
+  type Verdict,
+  verdicts,
+  webhookStates,
+} from '../../text/verdicts';
 
 const verdictOf = ({ answer = '' }: Row): Verdict =>
   lookUp(verdicts, answer) ?? { tone: 'plain', title: [answer, answer], meaning: ['', ''] };
@@ -46,6 +52,15 @@ const Announcement = ({ facts }: { facts: Row }) => {
   return text ? (
     <p class="notice" data-announced={facts.announced_by}>
       {say(text)}
+    </p>
+  ) : null;
+};
+
+const Webhook = ({ facts }: { facts: Row }) => {
+  const text = lookUp(webhookStates, facts.webhook);
+  return text ? (
+    <p class="notice" data-webhook={facts.webhook}>
+      {say(text)} {facts.webhook_status && <span class="detail">HTTP {facts.webhook_status}</span>}
     </p>
   ) : null;
 };
@@ -83,6 +98,7 @@ function Result({ table, linked }: { table: Table; linked?: boolean }) {
       <Announcement facts={table.facts} />
       <Push facts={table.facts} />
       <Reminder facts={table.facts} />
+      <Webhook facts={table.facts} />
       <Facts table={table} items={['reason', 'rejected_by', 'waits_because', 'deleted', 'ban']} />
       {linked && <Facts table={table} items={['seq', 'from', { name: 'sent', title: 'time' }]} />}
       {table.rows.length > 0 && (

@@ -46,7 +46,7 @@ function Queue({ target }: { target: string }) {
         <List
           table={table}
           size={10}
-          columns={['event', 'place', 'events', { name: 'age', title: 'waited' }]}
+          columns={['event', 'from', 'place', 'events', { name: 'age', title: 'waited' }]}
         />
       )}
     </Panel>
