@@ -294,6 +294,18 @@ TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
   EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
 }
 
+TEST(command_test, appends_the_timeout_of_an_event) {
+  command::event_put x;
+  x.owner_seq = 7;
+  const auto plain = encoded(x).size();
+  x.timeout_ms = 8;
+  EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain)), 8U);
+  EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
+  x.silent_since = 9;
+  EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain + 8)), 9U);
+  EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
+}
+
 TEST(command_test, appends_who_has_deleted_messages) {
   command::messages_delete x;
   const auto plain = encoded(x).size();

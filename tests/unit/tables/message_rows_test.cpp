@@ -72,6 +72,8 @@ struct message_rows_test : testing::Test, revision_world {
     rows.put(storage::stream_row{{}, 1, std::to_string(seq)});
     rows.put(keyed::finished_stream_row{a, 90 + seq, seq});
     rows.put(keyed::stream_change_row{a, seq, 90 + seq});
+    rows.put(keyed::answer_row{a, seq, true, false, 90 + seq});
+    rows.put(keyed::answer_list_row{false, 90 + seq, a, seq});
   }
 
   void add_rows_of_threads(message_seq seq) {

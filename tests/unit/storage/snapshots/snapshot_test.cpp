@@ -153,6 +153,7 @@ protected:
     end.event.event_id = "1";
     end.event.status = stream_status::closed;
     source.run(source.make(end));
+    put(keyed::stream_start_row{group, end.owner_seq, "step:one", 1});
   }
 
   static command::any busy_channel(int i) {
