@@ -71,6 +71,10 @@ it('sends each webhook and each standard payload as described', async (t) => {
   const { data: poll } = await node.must('/message/send', { ...team, from_uid: 'ann',
     payload: { type: 1, content: 'When?', poll: { options: ['Now', 'Later'] } } });
   await node.must('/poll/close', { ...team, message_id: poll.message_idstr });
+  await node.must('/message/send', { ...team, from_uid: 'ann', is_stream: 1, client_msg_no: 'answer',
+    payload: { type: 1, content: '' } });
+  await node.must('/message/event', { ...team, client_msg_no: 'answer', event_id: 'e', event_type: 'stream.error',
+    payload: { error: 'late' } });
   await ann.edit(first, 'changed');
   await eventually(() => back.of('msg.edited').length, 'msg.edited');
   await node.must('/report/create', { login_uid: 'ben', channel_id: 'ann', channel_type: 1,

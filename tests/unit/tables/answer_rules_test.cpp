@@ -21,7 +21,6 @@ struct answer_rules_test : testing::Test, revision_world {
   void begin_at(std::uint32_t level,
                 std::uint16_t flags = command::detail_flags::one_end) {
     begin_at_level(level);
-    pass(1);
     command::append_message x;
     x.channel_type = a.type;
     x.channel_id = a.id;
@@ -32,8 +31,7 @@ struct answer_rules_test : testing::Test, revision_world {
   }
 
   void pass(std::uint64_t ms) {
-    auto& head = node.make.head();
-    head.time = head.log_time += ms;
+    node.make.head().log_time += ms;
   }
 
   command::event_put event(std::string_view key, stream_status status,
