@@ -1,11 +1,13 @@
+#include "actors/basics/steady_ms.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/streams/api/event_proposal.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
-#include "messages/chat/history/sent_id.hpp"
+#include "messages/chat/streams/stream_commands.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/metrics/counter.hpp"
 
@@ -49,17 +51,11 @@ std::optional<api_error> objection_to_stop(const http_call& call,
 command::event_put stop_event_of(const channel_key& channel,
                                  const stored_message& x,
                                  std::string_view key) {
-  command::event_put res;
-  res.channel = channel;
-  res.client_msg_no = x.body.client_msg_no;
+  auto res = command::event_for(channel, x.seq, x.body);
   res.event.key = key;
   res.event.status = stream_status::cancelled;
   res.event.event_id = stream_state::stop_event_id;
   res.event.event_type = "stream.cancel";
-  res.sent_id = sent_id_of(channel, x.body);
-  res.from_uid = x.body.from_uid;
-  res.message_id = x.body.message_id;
-  res.owner_seq = static_cast<std::uint32_t>(x.seq);
   return res;
 }
 
@@ -76,10 +72,7 @@ waiting<result<stream_status>> stop_shown_stream(http_call& call,
   const auto* shown = shown_among(streams.front());
   const auto event
     = stop_event_of(channel, x, shown != nullptr ? shown->key : main_stream);
-  co_await announce_event(call, channel, event.from_uid);
-  proposal_list one;
-  one.add(channel, event);
-  CO_TRY(done, co_await call.propose_all(std::move(one)));
+  CO_TRY(done, co_await propose_event(call, event, steady_us()));
   if (!done.front().duplicate)
     call.options.counters->add(counter::streams_stopped);
   co_return done.front().stream;
