@@ -49,7 +49,7 @@ bool has_first_columns(const table& x, const table& all) {
   return !x.columns.empty() && ends.in1 == x.columns.end();
 }
 
-void append_rows(table& to, table& from) {
+void append_queue_rows(table& to, table& from) {
   if (has_first_columns(to, from))
     to.columns = from.columns;
   if (!has_first_columns(from, to))
@@ -81,7 +81,7 @@ table merged_actor(std::vector<node_answer> all, node_id self) {
   res.columns = best.said.columns;
   res.notes = best.said.notes;
   for (auto& x : all) {
-    append_rows(res, x.said);
+    append_queue_rows(res, x.said);
     if (&x != &best && is_in_memory(x))
       res.notes.push_back(other_actor(x));
   }
