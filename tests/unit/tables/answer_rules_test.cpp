@@ -1,4 +1,5 @@
 #include "messages/basics/little_endian.hpp"
+#include "messages/chat/conversations/catch_up_tables.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/wire/frame.hpp"
 #include "storage/chat/history/message_lookup.hpp"
