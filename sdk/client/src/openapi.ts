@@ -1164,6 +1164,7 @@ export interface components {
                 readonly last_msg_event_seq?: number;
                 readonly snapshot?: unknown;
                 readonly status: string;
+                readonly text_offset?: number;
             }[];
             readonly has_events: boolean;
             readonly last_msg_event_seq?: number;
