@@ -58,6 +58,7 @@ export const kinds = {
     statusLine: 'status_line no_duplicate_check',
     command: 'CommandPayload no_persist sync_once list_version',
     expiry: 'expires',
+    stream: 'one_end',
   }),
   others: words({
     'They say how a message was sent': 'dup once replaced keeps_unread no_fan_out',

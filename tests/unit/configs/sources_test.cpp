@@ -83,6 +83,12 @@ TEST_F(sources_test, changes_unsafe_defaults_with_the_client_api) {
                        "gateway.tls-cert-file"));
 }
 
+TEST_F(sources_test, lets_no_stream_time_out_with_the_rules_of_v2) {
+  EXPECT_EQ(whole_ms(started({}).channel.stream_timeout), 600'000);
+  EXPECT_EQ(whole_ms(started({}, {"--node.v2-rules"}).channel.stream_timeout),
+            0);
+}
+
 TEST_F(sources_test, a_copy_of_the_manual_changes_no_default) {
   const std::string url = "--node.public-url=https://chat.example.com";
   const auto copy = "--config-file=" + written("copy.conf", manual());
