@@ -2,21 +2,29 @@
 
 add_library(jindou_flags INTERFACE)
 target_compile_options(jindou_flags INTERFACE -fno-omit-frame-pointer)
+# std::stable_sort of libstdc++ 12 and the HTTP client each need a deprecated function.
+set(warnings -Wall -Wextra -Wpedantic -Wconversion -Werror -Wno-sign-conversion
+             -Wno-deprecated-declarations)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # GCC 16 crashes on some coroutines in an included source.
-  set(CMAKE_UNITY_BUILD OFF)
+  # A warning must not stop the build of a user. scripts/lint/lint.sh makes it an error.
+  list(REMOVE_ITEM warnings -Werror)
+  target_compile_options(
+    jindou_flags
+    INTERFACE ${warnings}
+              # It takes each source of a batch for a header. GCC 16 also crashes when it prints
+              # this warning for some coroutines.
+              -Wno-subobject-linkage
+              # It gives false alarms for std::optional and std::variant.
+              -Wno-maybe-uninitialized)
   # After a precompiled header, it rejects an intrinsic in a build without optimisation.
   set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   # Such a build turns on assertions, and CAF dereferences a null pointer to an empty tuple.
   target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 else()
-  # Only clang is checked for warnings. std::stable_sort of libstdc++ 12 and the HTTP client
-  # each need a deprecated function. Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache
-  # keep a precompiled header with a time in it.
-  target_compile_options(
-    jindou_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Werror
-                           -Wno-sign-conversion -Wno-deprecated-declarations
-                           -fdebug-default-version=4 "SHELL:-Xclang -fno-pch-timestamp")
+  # Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache keep a precompiled header with a
+  # time in it.
+  target_compile_options(jindou_flags INTERFACE ${warnings} -fdebug-default-version=4
+                                                "SHELL:-Xclang -fno-pch-timestamp")
   if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
     target_compile_options(jindou_flags INTERFACE -Wshadow)
   endif()

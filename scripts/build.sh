@@ -1,12 +1,13 @@
 #!/bin/bash
 # Builds programs and tests of one preset.
-# usage: scripts/build.sh [release|package|arm64|dev|asan|sanitize|tsan] [target...]
+# usage: scripts/build.sh [release|package|arm64|gcc|dev|asan|sanitize|tsan] [target...]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 preset=${1:-release}
 [ $# -eq 0 ] || shift
-scripts/install.sh build
+[ "$preset" = gcc ] && group=gcc || group=build
+scripts/install.sh "$group"
 [[ $preset != asan && $preset != sanitize ]] || scripts/install.sh sanitizers
 headers=/usr
 [ "$preset" != arm64 ] || headers=$(scripts/build/arm64-root.sh)
@@ -21,6 +22,7 @@ said=$(cmake --preset "$preset" 2>&1) || { echo "$said" >&2 && exit 1; }
 [[ $said != *'cache to be deleted'* ]] || cmake --preset "$preset" >/dev/null
 scripts/build/clean-if-headers-changed.sh "$folder" "$headers"
 case $preset in # for its largest units
+  gcc) megabytes=5000 ;;
   asan) megabytes=3900 ;;
   package | arm64) megabytes=2200 ;;
   *) megabytes= ;;

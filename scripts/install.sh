@@ -1,7 +1,7 @@
 #!/bin/bash
 # Installs what is missing, with apt, on any system whose apt offers the packages. Debian's CMake,
-# Node.js and Python are too old, so it only checks the versions of those on the PATH.
-# usage: scripts/install.sh build|console|libraries|test|peers|count|profile|sanitizers|tsan|firefox|lint|package|arm64|root|archive|images
+# Node.js, Python and GCC are too old, so it only checks the versions of those on the PATH.
+# usage: scripts/install.sh build|gcc|console|libraries|test|peers|count|profile|sanitizers|tsan|firefox|lint|package|arm64|root|archive|images
 #        scripts/install.sh --list-libraries     prints the libraries that the programs use
 set -euo pipefail
 
@@ -31,7 +31,8 @@ library_packages="libcaf-dev libssl-dev libsqlite3-dev libspdlog-dev libfmt-dev
   nlohmann-json3-dev libboost-dev prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev
   libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev
   libpugixml-dev libcctz-dev"
-build_packages="clang-22 lld-22 make ninja-build ccache curl $library_packages"
+clang_packages="clang-22 lld-22"
+build_packages="make ninja-build ccache curl $library_packages"
 # What serves on a system that lacks a package, or has a version that does not fit.
 declare -A substitutes=(
   [libboost-dev]=libboost1.81-dev            # Debian 12
@@ -43,6 +44,7 @@ test_packages="clang-format-22 chromium-headless-shell sqlite3 pigz age zstd fli
 test_packages+=" iproute2 wget"
 declare -A more_packages=(
   [build]=""
+  [gcc]="pigz flit" # the groups console and libraries, for a build without clang
   [console]=pigz # build-console.sh, build-demo.sh
   [libraries]=flit # build-libraries.sh
   [test]="" # test_packages, as far as nothing else serves
@@ -92,10 +94,12 @@ check_versions() {
   [ "$1" = libraries ] || need_version cmake 4.4 CMake
   [[ $1 != @(console|libraries|test|lint) ]] || need_version node 26 Node.js
   [[ $1 != @(test|lint) ]] || need_version python3 3.15 Python
+  [[ $1 != @(gcc|lint) ]] || need_version g++ 16 GCC
 }
 
 missing_packages() {
-  local name compiler=$build_packages
+  local name compiler="$clang_packages $build_packages"
+  [ "$1" != gcc ] || compiler=$build_packages
   [ "$1" != libraries ] || compiler=
   for name in $compiler ${more_packages[$1]}; do
     is_installed "$name" || echo "$name"
@@ -140,7 +144,8 @@ choose_packages() {
   done
   [ -z "$lacking" ] || give_up "apt does not offer ${lacking#, }.
 Check its sources: Debian 12 needs bookworm-security, and Ubuntu 24.04 needs universe and
-noble-updates. For clang-tidy-22, Ubuntu also needs the apt source of the LLVM project"
+noble-updates. If your system lacks clang 22, add the apt source of the LLVM project
+(https://apt.llvm.org), or build with GCC 16"
 }
 
 main() {

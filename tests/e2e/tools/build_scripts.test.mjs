@@ -61,7 +61,8 @@ function installOn(t, { offered = {}, installed = {}, tools = {}, env = {}, grou
     'apt-get': `touch ${root}/updated; echo apt "$@" >&2`,
     sudo: '"$@"',
   };
-  const versions = { cmake: 'cmake version 4.4.0', node: 'v26.0.0', python3: 'Python 3.15.0', ...tools };
+  const versions = { cmake: 'cmake version 4.4.0', node: 'v26.0.0', python3: 'Python 3.15.0',
+    'g++': 'g++ 16.1.0', ...tools };
   for (const [name, text] of Object.entries(versions))
     programs[name] = text ? `echo ${text}` : 'exit 127';
   for (const [name, text] of Object.entries(programs))
@@ -105,7 +106,16 @@ test('the message names each package that apt lacks, and nothing is installed', 
   assert.deepEqual([status, packages], [1, undefined]);
   assert.match(stderr,
     /not offer clang-22, libcaf-dev \(.* 1\.0\.2-1\), libboost-dev \(.* 1\.74\.0\.3\)\.\n/);
-  assert.match(stderr, /docker compose up/);
+  assert.match(stderr, /apt\.llvm\.org.*GCC 16.*docker compose up/s);
+});
+
+test('a build with GCC needs no clang, and only that build and the linters need GCC 16', (t) => {
+  const offered = { ...complete, 'clang-22': '', 'lld-22': '' };
+  assert.ok(installOn(t, { group: 'gcc', offered }).packages.includes('libcaf-dev'));
+  const withOldGcc = (group) => installOn(t, { group, installed: complete, tools: { 'g++': 'g++ 12.2.0' } });
+  for (const group of ['gcc', 'lint'])
+    assert.match(withOldGcc(group).stderr, /needs GCC 16 or later on the PATH, but `g\+\+` has version 12\.2\.0/);
+  assert.deepEqual(['build', 'test'].map((x) => withOldGcc(x).status), [0, 0]);
 });
 
 test('a tool that is missing or too old is named before anything is installed', (t) => {
