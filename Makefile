@@ -4,7 +4,7 @@
   crash power cluster-campaign model-campaign restore-campaign upgrade-test compatibility-test move-live fuzz api-fuzz \
   deb-test image-test production-test proxy-test helm-test year backup-test push-test cluster-manual \
   frameworks-test expo-test hosts-test archive archive-test libraries release release-check pauses-test customer-test \
-  generated-clients arm64-test
+  generated-clients arm64-test gcc-test
 
 ##@ Every day
 
@@ -26,7 +26,7 @@ check: ## Run the format check, the linters, the type checkers and the tests wit
 format: ## Format the C++ files, and the TypeScript sources
 	@scripts/lint/format.sh
 
-lint: ## Run the linters, and check that changed sources compile alone. ARGS=--all checks all
+lint: ## Run the linters, and check that changed sources compile alone and with GCC. ARGS=--all checks all
 	@scripts/lint/lint.sh $(ARGS)
 
 ##@ Other tasks
@@ -71,6 +71,9 @@ sanitize: ## Run the unit, end-to-end and client tests with ASan and UBSan
 
 tsan: ## Run a node and a cluster under load with ThreadSanitizer. LOAD_SECONDS=40
 	@scripts/checks/tsan.sh $(ARGS)
+
+gcc-test: ## Build everything with GCC 16, and run the unit tests of that build
+	@scripts/checks/gcc-test.sh
 
 vectors: ## Check the codec against the golden vectors, or against VECTORS=FILE
 	@scripts/checks/vectors.sh $(VECTORS)

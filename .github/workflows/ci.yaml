@@ -33,6 +33,18 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 26
+      # Debian 12 has no GCC 16. With --sysroot, that of conda-forge uses Debian's libraries.
+      - id: gcc
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          environment-name: gcc
+          create-args: gxx_impl_linux-64=16
+          init-shell: none
+      - env:
+          GXX: ${{ steps.gcc.outputs.environment-path }}/bin/x86_64-conda-linux-gnu-g++
+        run: |
+          printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$GXX" >/usr/local/bin/g++
+          chmod +x /usr/local/bin/g++
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -5,11 +5,12 @@
 # C++ sources are checked in batches, and those with a finding again alone. That takes
 # some 15 s of a core, so those found good are noted by their content in scripts/lint/linted:
 # commit it with them. It also checks that each changed source compiles alone, which
-# batches do not show.
+# batches do not show, and that GCC compiles it without a warning.
 # usage: scripts/lint/lint.sh [--new|--all]
 #        --new         compiles nothing alone, and runs clang-tidy for at most ten minutes
-#        --all         compiles every source alone
+#        --all         compiles every source alone, and with GCC
 #        SINCE=commit  where the change begins; by default at the upstream branch, or at main
+#        CI=true       GCC takes the sources of the latest commits, for at most 150 s
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -143,6 +144,33 @@ check_each_alone() {
     grep -v '^build/' | { grep -xf <(echo "$wanted") || true; } | sort -u | check_all alone "$good"
 }
 
+# Prints the sources that were touched within a day before the last commit, the latest first.
+recent_sources() {
+  git log --since="@$(($(git log -1 --format=%ct) - 86400)) +0000" --format= --name-only |
+    sed -n 's/\.[ch]pp$/.cpp/p'
+}
+
+# Compiles the changed sources with GCC, or with --all every source. A new clone has no change
+# of its own, and no results of earlier runs. So CI checks as many recent sources as its time allows.
+check_with_gcc() {
+  local wanted good=build/lint/gcc due=build/lint/gcc-due limit=
+  mkdir -p build/lint && touch "$good"
+  if [ "${1:-}" = --all ]; then
+    : >"$good"
+    wanted=$(git ls-files --cached --others --exclude-standard '*.cpp')
+  elif [ -n "${CI:-}" ]; then
+    limit=150
+    wanted=$(changed_sources && recent_sources)
+  else
+    wanted=$(changed_sources)
+  fi || return 1
+  awk '!seen[$0]++' <<<"$wanted" | while read -r file; do
+    [ ! -f "$file" ] || echo "$file"
+  done | with_sums gcc | not_in "$good" >"$due" || return 1
+  with_jemalloc scripts/lint/gcc-batches.py "$(scripts/build/jobs.sh 2500)" <(older_files) "$limit" \
+    <"$due" >>"$good"
+}
+
 # The workspace in `sdk` and the console check their own JavaScript.
 lint_js() {
   local eslint=tests/e2e/node_modules/.bin/eslint
@@ -199,6 +227,7 @@ main() {
   lint_typescript examples/support || code=1
   lint_cpp "$files" || code=1
   [ "${1:-}" = --new ] || check_each_alone "$@" || code=1
+  check_with_gcc "$@" || code=1
   rm -f "$files"
   return "$code"
 }

@@ -23,6 +23,8 @@ export const tools = {
   Maven: { probe: 'command -v mvn',
     advice: 'Put Maven 3.10 (https://maven.apache.org) and Java 25 (https://adoptium.net) on the PATH.' },
   Go: { probe: 'command -v go', advice: 'Put Go 1.27 on the PATH (https://go.dev/dl).' },
+  GCC: { probe: '[ "$(g++ -dumpversion | cut -d . -f 1)" -ge 16 ]',
+    advice: 'Put GCC 16 on the PATH, as `g++` (https://gcc.gnu.org).' },
   Dart: { probe: 'command -v dart || command -v micromamba',
     advice: 'Put Dart 3.7 or later on the PATH, or micromamba, which then installs it.' },
   'x86-64': { probe: '[ "$(uname -m)" = x86_64 ]',
@@ -60,7 +62,7 @@ const endToEnd = ['.', ':!CHANGELOG.md', ':!CONTRIBUTING.md', ':!tests/unit', ':
  * @type {Record<string, import('./release-check.mjs').Step>}
  */
 export const builds = {
-  install: { minutes: 30, locks: ['all'], inputs: ['scripts/install.sh', 'tests/requirements.txt'],
+  install: { minutes: 30, needs: ['GCC'], locks: ['all'], inputs: ['scripts/install.sh', 'tests/requirements.txt'],
     run: `for x in test sanitizers lint package root archive images firefox; do
         scripts/install.sh "$x"
       done
@@ -175,6 +177,8 @@ export const checks = {
     inputs: ['scripts/test.sh'], run: 'scripts/test.sh --stage sanitize_e2e' },
   'sanitize-clients': { minutes: 70, needs: ['sanitize-build'], locks: ['compiler', 'npm'], inputs: endToEnd,
     run: 'scripts/test.sh --stage sanitize_clients' },
+  gcc: { minutes: 180, needs: ['product'], locks: ['compiler'], run: 'scripts/checks/gcc-test.sh',
+    inputs: ['scripts/checks/gcc-test.sh', 'docs/wukongim/differences.md', ...cppTests] },
   tsan: { minutes: 120, needs: ['programs'], locks: ['all'], run: 'scripts/checks/tsan.sh',
     inputs: runs('scripts/checks/tsan.sh', 'tests/races') },
   lint: { minutes: 240, needs: ['history', 'install'], locks: ['compiler', 'npm'], inputs: ['.', ':!*.md'],
