@@ -19,4 +19,7 @@ if((JINDOU_QUICK_BUILD OR JINDOU_SANITIZE) AND CMAKE_CXX_COMPILER_ID STREQUAL Cl
               "SHELL:-mllvm -inlinehint-threshold=75" # declared `inline`; 325
               "SHELL:-mllvm -inline-cold-callsite-threshold=0" # stack unwinding; 45
   )
+elseif(JINDOU_QUICK_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  target_compile_options(jindou_flags INTERFACE -fno-inline-functions-called-once
+                                                --param=early-inlining-insns=2)
 endif()

@@ -15,7 +15,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
               # this warning for some coroutines.
               -Wno-subobject-linkage
               # It gives false alarms for std::optional and std::variant.
-              -Wno-maybe-uninitialized)
+              -Wno-maybe-uninitialized
+              # GCC saves time if it collects its garbage only from 1 GiB on.
+              --param=ggc-min-heapsize=1048576)
   # After a precompiled header, it rejects an intrinsic in a build without optimisation.
   set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   # Such a build turns on assertions, and CAF dereferences a null pointer to an empty tuple.
