@@ -11,13 +11,17 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(
     jindou_flags
     INTERFACE ${warnings}
-              # It takes each source of a batch for a header. GCC 16 also crashes when it prints
-              # this warning for some coroutines.
+              # It takes each source of a batch for a header.
               -Wno-subobject-linkage
               # It gives false alarms for std::optional and std::variant.
               -Wno-maybe-uninitialized
               # GCC saves time if it collects its garbage only from 1 GiB on.
               --param=ggc-min-heapsize=1048576)
+  # In a batch, GCC 16 crashes in the check for -Wsubobject-linkage, even if that warning is off.
+  # The cause is a coroutine that keeps a pointer to a function or to a member, whose type names a
+  # class of an anonymous namespace. The check skips a coroutine that is in such a namespace itself,
+  # or in a system header. So move it there, or see the pragma in actors/http/api/steps.hpp.
+
   # After a precompiled header, it rejects an intrinsic in a build without optimisation.
   set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
   # Such a build turns on assertions, and CAF dereferences a null pointer to an empty tuple.
