@@ -42,7 +42,8 @@ report_actions actions_that_fit(const report& x) {
     res |= bit_of(report_action::ban);
   // The flag `send_ban` has no effect on a group.
   if (can_be_restricted(x.target) && x.target.type == channel_type::person)
-    res |= bit_of(report_action::mute) | bit_of(report_action::purge);
+    res |= static_cast<report_actions>(bit_of(report_action::mute)
+                                       | bit_of(report_action::purge));
   if (!x.channel.id.empty() && !has_two_ends(x.channel)
       && ticket_of_notes(x.channel).empty())
     res |= bit_of(report_action::disband);

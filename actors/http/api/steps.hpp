@@ -13,6 +13,11 @@
 #include <utility>
 #include <variant>
 
+// Avoids a crash of GCC 16 (cmake/toolchain.cmake).
+#ifndef __clang__
+#pragma GCC system_header
+#endif
+
 /// Makes the handler of a call from a parser, an action and a writer.
 namespace jindou::actors::http {
 

@@ -10,6 +10,11 @@
 #include <utility>
 #include <vector>
 
+// Avoids a crash of GCC 16 (cmake/toolchain.cmake).
+#ifndef __clang__
+#pragma GCC system_header
+#endif
+
 /// Applies the read rule (`may_read`) with the subscribers that the store has
 /// at the time of the call. Use these functions in every call that chooses the
 /// channels for a user, or that a client makes itself.
