@@ -28,9 +28,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 else()
   # Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache keep a precompiled header with a
-  # time in it.
-  target_compile_options(jindou_flags INTERFACE ${warnings} -fdebug-default-version=4
-                                                "SHELL:-Xclang -fno-pch-timestamp")
+  # time in it. CAF's macros for type ids use __COUNTER__.
+  target_compile_options(
+    jindou_flags INTERFACE ${warnings} -Wno-c2y-extensions -fdebug-default-version=4
+                           "SHELL:-Xclang -fno-pch-timestamp")
   if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
     target_compile_options(jindou_flags INTERFACE -Wshadow)
   endif()

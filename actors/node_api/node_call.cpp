@@ -213,7 +213,7 @@ waiting<result<command::applied>>
 only_result_of(waiting<result<applied_list>> reply) {
   auto done = co_await std::move(reply);
   CO_TRY(first_error(done));
-  co_return done->empty() ? command::applied{} : std::move(done->front());
+  co_return done->empty() ? command::applied{} : done->front();
 }
 
 } // namespace

@@ -72,6 +72,7 @@ stored_page(node_call& call, report_state state, std::string after,
     to.next = report_cursor_at(rows.back());
   }
   std::vector<std::string> res;
+  res.reserve(rows.size());
   for (auto& x : rows)
     res.push_back(std::move(x.id));
   co_return res;

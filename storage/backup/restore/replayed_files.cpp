@@ -51,7 +51,8 @@ public:
     return each_listed_file(
       from_.base_dir, all, [&](const listed_file& x) -> result<void> {
         TRY(offer(copy_files_path(from_.base_dir), x, take));
-        if (!progress_(bytes += x.sum.bytes, all.bytes))
+        bytes += x.sum.bytes;
+        if (!progress_(bytes, all.bytes))
           return cancelled_work();
         return {};
       });

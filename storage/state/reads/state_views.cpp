@@ -186,6 +186,7 @@ result<std::vector<conversation_view>> view_of(const fetch_conversations& what,
   TRY(rows, conversations_after(of.rows(), what.uid, what.kind, what.after,
                                 what.limit));
   std::vector<conversation_view> res;
+  res.reserve(rows.size());
   for (auto& x : rows)
     res.push_back({std::move(x.channel), x.read_to, x.deleted_at, x.updated});
   return with_inbox_marks(of, what.uid, std::move(res));

@@ -338,6 +338,7 @@ json_response describe_channels(http_call& call, channels_request request) {
   if (auto e = co_await add_existence_to(call, all); e != errc::none)
     co_return e;
   std::vector<keyed::profile_row> profiles;
+  profiles.reserve(all.size());
   for (const auto& x : all)
     profiles.push_back(x.profile);
   CO_TRY(links, co_await read_logo_links(call, profiles));

@@ -183,6 +183,7 @@ waiting<result<void>> carry_out_with_roles(http_call& call,
   if (order.commands.end() - std::ranges::find_if(order.commands, resets) > 1) {
     CO_TRY(roles, co_await read_roles(call, order.channel));
     std::vector<std::string> uids;
+    uids.reserve(roles.size());
     for (const auto& x : roles)
       uids.push_back(x.uid);
     move_to_first_part(order.commands, uids);

@@ -187,6 +187,7 @@ read_hidden_marks(node_call& call, std::vector<std::string> uids) {
     queries.push_back(keyed::query_rows(keyed::row_with<privacy_row>(x)));
   CO_TRY(found, co_await call.read_each(std::move(queries)));
   std::vector<bool> res;
+  res.reserve(found.size());
   for (auto& rows : found)
     res.push_back(!rows.empty()
                   && keyed::take_row<privacy_row>(rows[0]).hide_read_marks);

@@ -79,6 +79,7 @@ json_response list_blocks(http_call& call, own_page_request request) {
   if (more)
     page.pop_back();
   std::vector<wanted_profile> users;
+  users.reserve(page.size());
   for (const auto& x : page)
     users.push_back(
       {{channel_type::person, x.uid},
