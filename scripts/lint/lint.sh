@@ -7,7 +7,7 @@
 # commit it with them. It also checks that each changed source compiles alone, which
 # batches do not show, and that GCC compiles it without a warning.
 # usage: scripts/lint/lint.sh [--new|--all]
-#        --new         compiles nothing alone, and runs clang-tidy for at most ten minutes
+#        --new         compiles nothing alone, and runs clang-tidy and GCC for at most ten minutes each
 #        --all         compiles every source alone, and with GCC
 #        SINCE=commit  where the change begins; by default at the upstream branch, or at main
 #        CI=true       GCC takes the sources of the latest commits, for at most 150 s
@@ -153,7 +153,7 @@ recent_sources() {
 # Compiles the changed sources with GCC, or with --all every source. A new clone has no change
 # of its own, and no results of earlier runs. So CI checks as many recent sources as its time allows.
 check_with_gcc() {
-  local wanted good=build/lint/gcc due=build/lint/gcc-due limit=
+  local wanted good=build/lint/gcc due=build/lint/gcc-due limit=$seconds
   mkdir -p build/lint && touch "$good"
   if [ "${1:-}" = --all ]; then
     : >"$good"
