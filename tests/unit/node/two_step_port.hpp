@@ -4,6 +4,7 @@
 #include "actors/pools/channel/members/list_change.hpp"
 #include "messages/actors.hpp"
 #include "messages/chat/conversations/fetch_settings.hpp"
+#include "storage/chat/conversations/settings_reads.hpp"
 #include "storage/chat/groups/group_reads.hpp"
 #include "storage/chat/groups/sanction_reads.hpp"
 #include "storage/chat/groups/social_reads.hpp"

@@ -134,7 +134,8 @@ TEST_F(offsite_chain_test, keeps_the_old_base_if_the_new_one_fails_its_check) {
   write_and_sync(node, 1);
   const auto first = spans()[0].bases_ms;
   site.on_put = [](const std::string& name, std::string& body) {
-    body.back() ^= name.find("-piece-") == std::string::npos ? 0 : 1;
+    if (name.contains("-piece-"))
+      body.back() ^= 1;
     return true;
   };
   site.now_ms += 8 * day_ms;
