@@ -15,6 +15,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
               -Wno-subobject-linkage
               # It gives false alarms for std::optional and std::variant.
               -Wno-maybe-uninitialized
+              # It gives false alarms for an assertion of GoogleTest after an `if`.
+              -Wno-dangling-else
               # GCC saves time if it collects its garbage only from 1 GiB on.
               --param=ggc-min-heapsize=1048576)
   # In a batch, GCC 16 crashes in the check for -Wsubobject-linkage, even if that warning is off.
