@@ -17,6 +17,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
               -Wno-maybe-uninitialized
               # It gives false alarms for an assertion of GoogleTest after an `if`.
               -Wno-dangling-else
+              # It gives a false alarm for each coroutine that Asio allocates.
+              -Wno-mismatched-new-delete
               # GCC saves time if it collects its garbage only from 1 GiB on.
               --param=ggc-min-heapsize=1048576)
   # In a batch, GCC 16 crashes in the check for -Wsubobject-linkage, even if that warning is off.
