@@ -292,21 +292,21 @@ contender lead_placement::contender_of(const hosted_replica& x,
     for (const auto& other : roster_.peers)
       wait = std::clamp(members_[other.place].backoff.wait_ticks(), wait,
                         steady_ticks_max);
-  return {
-    .rank = roster_.rank(p.place, x.group()),
-    .hears = p.last.hears,
-    .willing = (can_lead(p) || is_last_resort(p)) && !row.declines
-               && votes(x, p.replicas[x.group()])
-               && p.last.hears >= voter_count(x) / 2
-               && row.raft.leader == x.core.leader_id(),
-    .wished = group.wish.node == p.node,
-    .current = row.has_read_lease,
-    .steady = ticks_ - since >= wait,
-    .requested = group.wish.node == p.node && ticks_ < group.requested_until,
-    .ready = of.ready,
-    .proven = of.backoff.elapsed(),
-    .away = of.away,
-    .webhooks = compare_webhooks(p.profile, roster_.profile)};
+  return {.rank = roster_.rank(p.place, x.group()),
+          .hears = p.last.hears,
+          .willing = (can_lead(p) || is_last_resort(p)) && !row.declines
+                     && votes(x, p.replicas[x.group()])
+                     && p.last.hears >= voter_count(x) / 2
+                     && row.raft.leader == x.core.leader_id(),
+          .wished = group.wish.node == p.node,
+          .current = row.has_read_lease,
+          .steady = ticks_ - since >= wait,
+          .requested
+          = group.wish.node == p.node && ticks_ < group.requested_until,
+          .ready = of.ready,
+          .proven = of.backoff.elapsed(),
+          .away = of.away,
+          .webhooks = compare_webhooks(p.profile, roster_.profile)};
 }
 
 void lead_placement::place(hosted_replica& x) {
