@@ -75,7 +75,6 @@ protected:
   void send(const std::string& text, std::uint32_t seq) {
     wire::send_frame f;
     f.client_seq = seq;
-    f.client_msg_no = "n" + std::to_string(seq);
     auto number = "n" + std::to_string(seq);
     f.client_msg_no = number;
     f.channel_id = "b";
