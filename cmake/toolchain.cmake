@@ -28,8 +28,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
 
   # After a precompiled header, it rejects an intrinsic in a build without optimisation.
   set_source_files_properties(messages/wire/avx2_lanes.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-  # Such a build turns on assertions, and CAF dereferences a null pointer to an empty tuple.
-  target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 else()
   # Valgrind 3.19 cannot read DWARF 5 of clang, nor ccache keep a precompiled header with a
   # time in it. CAF's macros for type ids use __COUNTER__.
@@ -39,6 +37,11 @@ else()
   if(NOT CMAKE_UNITY_BUILD) # in a batch, names would shadow those of other files
     target_compile_options(jindou_flags INTERFACE -Wshadow)
   endif()
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU OR NOT CMAKE_BUILD_TYPE STREQUAL Release)
+  # Without optimisation, libstdc++ 16 turns its assertions on. CAF dereferences a null pointer to
+  # an empty tuple when it spawns a function without arguments.
+  target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 endif()
 target_compile_definitions(jindou_flags INTERFACE BOOST_ASIO_NO_DEPRECATED
                                                   BOOST_ASIO_SEPARATE_COMPILATION

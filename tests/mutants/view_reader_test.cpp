@@ -17,9 +17,9 @@ protected:
     auto slots = fake_slots(sys, std::make_shared<replica_script>());
     actors::view_reader aut;
     auto answers = 0;
-    sys.spawn([&](channel_actor::pointer asker) {
+    const auto ask = [&](channel_actor::pointer asker, const std::string& uid) {
       aut.start(asker, *slots, true);
-      aut.ask_person("ben", "mal", 0);
+      aut.ask_person(uid, "mal", 0);
       return channel_actor::behavior_type{
         [&](const person_fetched& x) {
           slots->cache_validity->raise(slot_of(hash_of_channel(1, "ben")));
@@ -33,7 +33,8 @@ protected:
         [](atom::idle) {},
         [](atom::status) { return std::string{}; },
       };
-    });
+    };
+    sys.spawn(ask, std::string{"ben"});
     settle();
     EXPECT_EQ(answers, 1);
     EXPECT_EQ(aut.person("ben", "mal", actors::steady_ns()), nullptr);

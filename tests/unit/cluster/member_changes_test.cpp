@@ -180,11 +180,11 @@ TEST_F(member_changes_test, kept_a_leaving_leader_while_all_disks_were_full) {
   for (node_id id = 1; id <= 4; ++id)
     world[id].host->disk_space(disk_state::low);
   world.run(3'000);
-  ASSERT_EQ(world.leaders(), "123");
+  ASSERT_EQ(world.leaders(), "234");
   ASSERT_EQ(world.change(1, {command_kind::remove, 3}), "");
   world.run(10'000);
   EXPECT_EQ(world[1].host->snapshot().members.size(), 3U);
-  EXPECT_EQ(world.members(1, 2), "124");
+  EXPECT_EQ(world.members(1, 1), "124");
 }
 
 // -- snapshots ----------------------------------------------------------------

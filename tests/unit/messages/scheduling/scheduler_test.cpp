@@ -30,7 +30,10 @@ protected:
   /// Spawns an actor that passes each number that it gets to `f`.
   caf::actor spawn(const std::function<void(int)>& f) {
     return system.spawn<caf::lazy_init>(
-      [f] { return caf::behavior{[f](int x) { f(x); }}; });
+      [](const std::function<void(int)>& g) {
+        return caf::behavior{[g](int x) { g(x); }};
+      },
+      f);
   }
 
   /// The time limit only ends a test that fails.
@@ -178,14 +181,15 @@ TEST_F(scheduler_test, a_request_without_a_response_times_out) {
   using namespace std::chrono_literals;
   std::promise<void> timed_out;
   const auto slow = spawn([&](int) { signalled.wait(); });
-  system.spawn([&](caf::event_based_actor* self) {
-    self->request(slow, 1ms, 0)
+  const auto ask = [&](caf::event_based_actor* self, const caf::actor& to) {
+    self->request(to, 1ms, 0)
       .then([] {},
             [&](const caf::error& x) {
               if (x == caf::sec::request_timeout)
                 timed_out.set_value();
             });
-  });
+  };
+  system.spawn(ask, slow);
   EXPECT_TRUE(happens(timed_out.get_future()));
   signal.set_value();
 }
