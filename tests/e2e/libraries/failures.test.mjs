@@ -162,7 +162,7 @@ for (const library of libraries) describe(library.name, () => {
     const { webhooks } = await open(`http://${node.http}`, { webhookSecret: ['new', `literal:${webhookSecret}\n`] });
     assert.deepEqual(await webhooks.parse(...signed('["ann-0-1-7-1-1"]'), 'user.onlinestatus'),
       { name: 'user.onlinestatus', messages: [], raw: ['ann-0-1-7-1-1'],
-        ...library.name !== 'js' && { reminder: undefined, polls: undefined } });
+        ...library.name !== 'js' && { reminder: undefined, polls: undefined, finished: undefined } });
     assert.deepEqual((await webhooks.parse(...signed('[]', 'new'), 'msg.notify')).messages, []);
     for (const [body, headers, name = 'msg.notify'] of [
       signed('[]', 'wrong'), signed('[]', 'new', nowInSeconds() - 900), signed('[]', 'new', nowInSeconds() + 900),
