@@ -100,10 +100,11 @@ protected:
 
   std::string status_of(std::size_t applier) {
     std::string res;
-    sys.spawn([&](caf::event_based_actor* self) {
-      self->request(appliers.at(applier), caf::infinite, atom::status::value)
+    const auto ask = [&](caf::event_based_actor* self, std::size_t i) {
+      self->request(appliers.at(i), caf::infinite, atom::status::value)
         .then([&](const std::string& x) { res = x; });
-    });
+    };
+    sys.spawn(ask, applier);
     settle();
     return res;
   }
