@@ -38,7 +38,8 @@ result<void> group_erasure_rules::on(const command::group_erase& x) {
   const command::messages_hide purge{key, 0, {}};
   TRY((retention_rules{state_, head_, res_}.on(purge)));
   // Only the result of a plain purge has these. They would enter the digest.
-  res_.chan_no = res_.seq = 0;
+  res_.chan_no = 0;
+  res_.seq = 0;
   TRY(drop_owned_rows(key));
   const auto has_job = !is_command_channel(key.id);
   TRY(found, has_job ? lists_.find_or_make(key)
