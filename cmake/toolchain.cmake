@@ -38,11 +38,9 @@ else()
     target_compile_options(jindou_flags INTERFACE -Wshadow)
   endif()
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU OR NOT CMAKE_BUILD_TYPE STREQUAL Release)
-  # Without optimisation, libstdc++ 16 turns its assertions on. CAF dereferences a null pointer to
-  # an empty tuple when it spawns a function without arguments.
-  target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
-endif()
+# Without optimisation, libstdc++ 16 turns its assertions on. CAF dereferences a null pointer to
+# an empty tuple when it spawns a function without arguments.
+target_compile_definitions(jindou_flags INTERFACE _GLIBCXX_NO_ASSERTIONS)
 target_compile_definitions(jindou_flags INTERFACE BOOST_ASIO_NO_DEPRECATED
                                                   BOOST_ASIO_SEPARATE_COMPILATION
                                                   BOOST_BEAST_SEPARATE_COMPILATION)
