@@ -7,6 +7,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/history/sent_id.hpp"
+#include "messages/dialects.hpp"
 #include "messages/limits.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/policy/audience.hpp"
@@ -165,7 +166,7 @@ void channel_follower::push_entries(const channel_news& x,
     auto body = command::decode_append(bytes.span());
     if (!body) {
       if (auto event = event_push(bytes.span(), x.results[i],
-                                  services_->config->node.v2_rules))
+                                  dialect_of(*services_->config)))
         pushes.push_alone(std::move(event), lists);
       continue;
     }

@@ -6,6 +6,7 @@
 #include "configs/src/table/remembered.hpp"
 #include "configs/src/table/value.hpp"
 #include "configs/src/wukongim/mode.hpp"
+#include "messages/dialects.hpp"
 
 #include <filesystem>
 #include <utility>
@@ -86,12 +87,13 @@ void adjust_defaults_for_clients(configuration& x) {
   const auto has_client_api = !x.values.client_api.addr.empty();
   if (has_client_api)
     change_default(x, "auth.strict-payloads", "true", "client-api.addr");
-  // In v2, a visitor needs no token.
-  if (x.values.node.v2_rules && !has_client_api && !uses_jwt(x.values))
-    change_default(x, "auth.visitors-on", "true", "node.v2-rules");
-  // In v2, a stream stays open for as long as its back end wants.
-  if (x.values.node.v2_rules)
-    change_default(x, "channel.stream-timeout", "0s", "node.v2-rules");
+  const auto* dialect_option
+    = dialect_of(x.values) == dialect::v3 ? "node.v3-rules" : "node.v2-rules";
+  if (has_rule(x.values, dialect_rule::visitors_need_no_token)
+      && !has_client_api && !uses_jwt(x.values))
+    change_default(x, "auth.visitors-on", "true", dialect_option);
+  if (has_rule(x.values, dialect_rule::streams_have_no_timeout))
+    change_default(x, "channel.stream-timeout", "0s", dialect_option);
   if (x.values.client_api.closed_on)
     change_default(x, "auth.whitelist-off-of-person", "false",
                    "client-api.closed-on");

@@ -52,6 +52,7 @@ constexpr std::string_view cluster_wide_names[]{
   "jwt.uid-claim",
   "moderation.",
   "node.v2-rules",
+  "node.v3-rules",
   "push.apns-",
   "push.delay",
   "push.fcm-",

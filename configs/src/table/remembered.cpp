@@ -1,6 +1,7 @@
 #include "configs/src/table/remembered.hpp"
 
 #include "configs/src/table/value.hpp"
+#include "messages/dialects.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -57,7 +58,8 @@ std::vector<std::string> options_in_use(const option_values& x) {
 std::vector<std::string> omitted_options(const configuration& x) {
   std::vector<std::string> res;
   for (const auto& one : remembered_options)
-    if (!x.values.node.v2_rules && is_omitted(one, x))
+    if (!has_rule(x.values, dialect_rule::start_may_omit_options)
+        && is_omitted(one, x))
       res.emplace_back(one.name);
   return res;
 }

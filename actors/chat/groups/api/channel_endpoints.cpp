@@ -10,6 +10,7 @@
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/hash.hpp"
+#include "messages/dialects.hpp"
 
 // Channels, their subscribers, their deny and allow lists.
 
@@ -22,8 +23,10 @@ waiting<result<skipped_users>> put_channel(http_call& call, channel_request x) {
   if (x.order.channel.id.empty())
     co_return errc::invalid_argument; // as apply would, without an entry
   auto put = std::get<command::channel_put>(x.order.commands.front());
-  if (call.options.config->node.v2_rules)
-    x.omitted_bans = 0;
+  if (has_rule(*call.options.config, dialect_rule::omitted_ban_is_lifted))
+    x.omitted_bans &= ~command::channel_flags::ban;
+  if (has_rule(*call.options.config, dialect_rule::omitted_send_ban_is_lifted))
+    x.omitted_bans &= ~command::channel_flags::send_ban;
   auto order = keeping_omitted_bans(std::move(x));
   auto skipped = co_await skip_barred(call, order.channel, order.commands);
   if (!skipped)

@@ -6,6 +6,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/reads.hpp"
+#include "messages/dialects.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -92,7 +93,7 @@ waiting<result<std::string>> sync_messages(http_call& call,
 }
 
 json_response send_with_sender(http_call& call, send_request request) {
-  if (request.lacks_sender && !call.options.config->node.v2_rules)
+  if (request.lacks_sender && !has_rule(*call.options.config, dialect_rule::system_sends_to_persons))
     co_return invalid_request(
       "a one-to-one message needs from_uid, because no chat list has the chat "
       "with the system account. Send it from an account of your own");

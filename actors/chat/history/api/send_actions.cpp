@@ -11,6 +11,7 @@
 #include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/chat/threads/quotes.hpp"
+#include "messages/dialects.hpp"
 #include "messages/raft/cache_validity.hpp"
 
 #include <algorithm>
@@ -30,7 +31,8 @@ bool is_refusal(errc e) {
 }
 
 bool reports_refusals(const http_call& call, const send_request& request) {
-  return request.once || !call.options.config->node.v2_rules;
+  return request.once
+         || !has_rule(*call.options.config, dialect_rule::send_hides_refusals);
 }
 
 bool has_failed(errc verdict, bool with_refusals) {

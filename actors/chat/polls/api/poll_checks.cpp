@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_body.hpp"
 #include "messages/chat/polls/poll.hpp"
+#include "messages/dialects.hpp"
 #include "messages/text/has_bytes.hpp"
 
 #include <cstdint>
@@ -25,7 +26,8 @@ bool is_meant_as_poll(std::string_view payload) {
 result<void, api_error> check_poll(const http_call& call,
                                    const send_request& request) {
   using namespace command::append_flags;
-  if (call.options.config->node.v2_rules || !is_meant_as_poll(request.payload))
+  if (has_rule(*call.options.config, dialect_rule::invalid_poll_is_text)
+      || !is_meant_as_poll(request.payload))
     return {};
   command::append_message x;
   x.flags |= request.flags.no_persist ? no_persist : 0;

@@ -10,6 +10,7 @@
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/dialects.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -52,14 +53,16 @@ bool is_checked_by_handler(const channel_key& x) {
 }
 
 bool has_read_rule(const http_call& call, const channel_key& x) {
-  return call.options.config->node.v2_rules ? x.type == channel_type::group
-                                            : !is_checked_by_handler(x);
+  return has_rule(*call.options.config, dialect_rule::reads_check_only_groups)
+           ? x.type == channel_type::group
+           : !is_checked_by_handler(x);
 }
 
 /// v2 responds to a read of an unused group with an empty result. An unused id
 /// of notes does not count, so that no response shows whether notes exist.
 waiting<result<bool>> is_unused_in_v2(http_call& call, channel_key x) {
-  if (!call.options.config->node.v2_rules || !ticket_of_notes(x).empty())
+  if (!has_rule(*call.options.config, dialect_rule::reads_check_only_groups)
+      || !ticket_of_notes(x).empty())
     co_return false;
   CO_TRY(facts, co_await read_member_facts(call, x, {}));
   if (facts.member_count != 0)

@@ -6,7 +6,7 @@
 namespace jindou::actors {
 
 std::shared_ptr<push_content>
-event_push(byte_span record, const command::applied& done, bool v2_rules) {
+event_push(byte_span record, const command::applied& done, dialect speaks) {
   auto any = command::decode(record);
   auto* x = any ? std::get_if<command::event_put>(&*any) : nullptr;
   if (x == nullptr || done.error != errc::none
@@ -14,7 +14,8 @@ event_push(byte_span record, const command::applied& done, bool v2_rules) {
     return nullptr;
   const auto is_empty
     = x->effect == event_effect::append && x->event.text.empty();
-  if (!v2_rules && (is_empty || is_private(x->event.visibility)))
+  if (!has_rule(speaks, dialect_rule::every_event_is_pushed)
+      && (is_empty || is_private(x->event.visibility)))
     return nullptr;
   byte_vector json;
   wire::json_writer writer{json};

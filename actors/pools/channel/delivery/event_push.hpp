@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/basics/bytes.hpp"
+#include "messages/dialects.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/pools/push.hpp"
 
@@ -10,9 +11,9 @@ namespace jindou::actors {
 
 /// Builds the push for an applied stream event (`event_put`). Returns null if
 /// `record` is another command, was rejected or only restores a stream. Without
-/// `v2_rules`, it also returns null for a private event or an empty delta.
-/// Pure.
+/// `every_event_is_pushed`, it also returns null for a private event or an
+/// empty delta. Pure.
 std::shared_ptr<push_content>
-event_push(byte_span record, const command::applied& done, bool v2_rules);
+event_push(byte_span record, const command::applied& done, dialect speaks);
 
 } // namespace jindou::actors

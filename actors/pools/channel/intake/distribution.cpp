@@ -8,6 +8,7 @@
 #include "messages/chat/files/payload_keys.hpp"
 #include "messages/chat/history/message_details.hpp"
 #include "messages/chat/history/sent_id.hpp"
+#include "messages/dialects.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/wire/codec.hpp"
 
@@ -124,14 +125,14 @@ errc encode_message(const channel_services& services,
 
 /// True if a new message gets `detail_flags::expires`.
 bool ends_lifetimes(const channel_services& services) {
-  return !services.config->node.v2_rules;
+  return !has_rule(*services.config, dialect_rule::expired_message_stays);
 }
 
 /// Lets the entry of a new streamed message say by which rule it ends.
 void add_end_rule(const channel_services& services,
                   command::append_message& to) {
   if ((to.setting & wire::setting::stream) == 0
-      || services.config->node.v2_rules || !services.slots->is_upgraded())
+      || has_rule(*services.config, dialect_rule::streams_end_separately) || !services.slots->is_upgraded())
     return;
   auto details = to.details;
   details.flags |= command::detail_flags::one_end;
