@@ -66,6 +66,7 @@ std::string readers() {
         && (starts_with(x.path, "apps/node/") || starts_with(x.path, "actors/")
             || starts_with(x.path, "storage/")
             || x.path == "messages/chat/files/file_status.cpp"
+            || x.path == "messages/dialects.hpp"
             || x.path == "messages/log/state/duplicate_window.cpp"
             || x.path == "messages/chat/history/retention.cpp"
             || x.path == "messages/policy/send_rights.cpp"

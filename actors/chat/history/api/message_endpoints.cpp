@@ -93,7 +93,8 @@ waiting<result<std::string>> sync_messages(http_call& call,
 }
 
 json_response send_with_sender(http_call& call, send_request request) {
-  if (request.lacks_sender && !has_rule(*call.options.config, dialect_rule::system_sends_to_persons))
+  if (request.lacks_sender
+      && !has_rule(*call.options.config, dialect_rule::system_sends_to_persons))
     co_return invalid_request(
       "a one-to-one message needs from_uid, because no chat list has the chat "
       "with the system account. Send it from an account of your own");

@@ -132,7 +132,8 @@ bool ends_lifetimes(const channel_services& services) {
 void add_end_rule(const channel_services& services,
                   command::append_message& to) {
   if ((to.setting & wire::setting::stream) == 0
-      || has_rule(*services.config, dialect_rule::streams_end_separately) || !services.slots->is_upgraded())
+      || has_rule(*services.config, dialect_rule::streams_end_separately)
+      || !services.slots->is_upgraded())
     return;
   auto details = to.details;
   details.flags |= command::detail_flags::one_end;
