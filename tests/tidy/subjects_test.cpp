@@ -42,8 +42,9 @@ constexpr std::array<std::string_view, 23> machinery{
   "actors/sessions/rules/",
 };
 
-/// The commands, the table, the rules and the calls that all subjects share.
-constexpr std::array<std::string_view, 7> shared_declarations{
+/// The commands, the table, the rules and the calls that all subjects share,
+/// and the calls of WuKongIM v3.
+constexpr std::array<std::string_view, 8> shared_declarations{
   "messages/log/commands/",
   "messages/tables/pending_change_row.hpp",
   "messages/tables/table_commands.hpp",
@@ -51,6 +52,7 @@ constexpr std::array<std::string_view, 7> shared_declarations{
   "storage/state/rules/apply_records",
   "storage/state/rules/apply_tables",
   "actors/http/api/node/",
+  "actors/http/api/v3/",
 };
 
 bool is_below(const std::string& path, const auto& prefixes) {

@@ -1,5 +1,7 @@
 #include "actors/http/api/routes.hpp"
 
+#include "actors/http/api/v3/v3_routes.hpp"
+
 #include <vector>
 
 namespace jindou::actors::http {
@@ -23,7 +25,7 @@ std::span<const route> routes() {
           bar_routes(),         group_erase_routes(),   id_list_routes(),
           thread_routes(),      choice_routes(),        stop_routes(),
           notes_routes(),       whole_group_routes(),   invite_routes(),
-          settle_routes()})
+          settle_routes(),      v3_routes()})
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;
   }();

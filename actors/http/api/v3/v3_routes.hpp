@@ -1,0 +1,14 @@
+#pragma once
+
+#include "actors/http/api/route.hpp"
+
+#include <span>
+
+/// The calls that come from WuKongIM v3, and the forms of its responses. The
+/// tables and rules that they use stay in their subjects.
+namespace jindou::actors::http {
+
+/// Returns the rows of all `*_endpoints.cpp` of this folder.
+std::span<const route> v3_routes();
+
+} // namespace jindou::actors::http
