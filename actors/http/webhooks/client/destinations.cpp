@@ -22,7 +22,7 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
     return all;
   all.insert({hook::edited, hook::deleted, hook::channel_changed,
               hook::report_created, hook::poll_closed, hook::finished,
-              hook::push, hook::unread});
+              hook::push, hook::unread, hook::session_status});
   std::set<hook> res;
   while (!list.empty()) {
     auto item = list.substr(0, list.find(','));
@@ -35,7 +35,8 @@ result<std::set<hook>, std::string> focus_of(std::string_view list) {
       return "webhook.focus-events: '" + std::string{name}
              + "' is not one of msg.notify, msg.offline, user.onlinestatus, "
                "msg.edited, msg.deleted, channel.changed, report.created, "
-               "poll.closed, msg.finished, msg.push, msg.unread";
+               "poll.closed, msg.finished, msg.push, msg.unread, "
+               "user.session.status";
   }
   return res;
 }
