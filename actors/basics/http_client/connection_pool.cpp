@@ -74,7 +74,8 @@ void connection_pool::expire_waiting(std::int64_t now_ms) {
     if (now_ms < x.what->deadline_ms)
       return false;
     waiting_bytes_ -= body_bytes_of(x);
-    x.done({.failure = "no connection was free in time"});
+    x.done({.failure = "no connection was free in time",
+            .found_no_connection = true});
     return true;
   });
 }
@@ -102,6 +103,8 @@ connection_pool::slot* connection_pool::slot_for(const url& to) {
 }
 
 void connection_pool::begin(slot& x) {
+  if (x.current->on_begin)
+    x.current->on_begin();
   x.until_ms = x.current->what->deadline_ms;
   x.line->exchange(*x.current->what,
                    [&x](response answer) { x.answer = std::move(answer); });

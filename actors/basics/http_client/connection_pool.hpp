@@ -43,6 +43,9 @@ public:
   struct request {
     std::shared_ptr<const http_request> what;
     response_fun done;
+    /// If set, it is called just before the request gets its connection. It may
+    /// move the deadline.
+    std::function<void()> on_begin = {};
   };
 
   connection_pool(dial_fun dial, std::size_t connections_max);

@@ -36,6 +36,8 @@ struct response {
   std::int64_t stream_wait_ms = 0;
   /// True if the host name has no address, or if no address took a connection.
   bool is_unreachable = false;
+  /// True if the deadline passed while all connections were busy.
+  bool found_no_connection = false;
 
   /// True if the server accepted the request, which any 2xx status means.
   bool taken() const {

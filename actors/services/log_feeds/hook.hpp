@@ -39,8 +39,10 @@ enum class hook : std::uint8_t {
   finished,
   /// Each login and each end of a session, with its device and its cause.
   session_status,
+  /// The veto in the form of WuKongIM v3.
+  before_send,
 };
-constexpr std::size_t hook_count = 15;
+constexpr std::size_t hook_count = 16;
 
 constexpr std::size_t index_of(hook x) {
   return static_cast<std::size_t>(x);
@@ -50,10 +52,12 @@ constexpr std::size_t index_of(hook x) {
 /// in metrics, and in the keys of the stored log positions.
 constexpr std::string_view name_of(hook x) {
   constexpr std::array<std::string_view, hook_count> names{
-    "msg.notify",  "agent.notify",  "msg.offline",        "user.onlinestatus",
-    "msg.edited",  "msg.deleted",   "channel.changed",    "report.created",
-    "msg.veto",    "getSystemUIDs", "msg.push",           "msg.unread",
-    "poll.closed", "msg.finished",  "user.session.status"};
+    "msg.notify",        "agent.notify",   "msg.offline",
+    "user.onlinestatus", "msg.edited",     "msg.deleted",
+    "channel.changed",   "report.created", "msg.veto",
+    "getSystemUIDs",     "msg.push",       "msg.unread",
+    "poll.closed",       "msg.finished",   "user.session.status",
+    "msg.before_send"};
   return names[index_of(x)];
 }
 

@@ -260,7 +260,8 @@ result<void, start_error>
 back_end::open_client(const parts& of, const webhooks::destinations& all) {
   // Only a start creates the secret. After a reload, the back end would reject
   // the signatures of a secret that it does not know.
-  TRY(secret_of(webhook_secret_file(*of.config)));
+  if (const auto file = webhook_secret_file(*of.config); !file.path.empty())
+    TRY(secret_of(file));
   uses_tls_
     = std::ranges::any_of(all.urls, [](auto& x) { return x && x->tls; });
   client_ = std::make_unique<webhooks::http_client>(
@@ -281,13 +282,14 @@ back_end::read_hook_files(const option_values& chosen) const {
   if (!client_)
     return {};
   result<void, start_error> res;
-  const auto file = webhook_secret_file(chosen);
-  // `secret_of` also checks the permissions, but would create a missing file.
-  auto* read = access(file.path.c_str(), F_OK) == 0 ? secret_of : read_secret;
-  if (auto secret = read(file))
-    client_->sign_with(*std::move(secret));
-  else
-    res = secret.error();
+  if (const auto file = webhook_secret_file(chosen); !file.path.empty()) {
+    // `secret_of` also checks the permissions, but would create a missing file.
+    auto* read = access(file.path.c_str(), F_OK) == 0 ? secret_of : read_secret;
+    if (auto secret = read(file))
+      client_->sign_with(*std::move(secret));
+    else
+      res = secret.error();
+  }
   if (!uses_tls_)
     return res;
   auto trust = actors::load_trust(chosen.webhook.ca_file);

@@ -76,7 +76,10 @@ bool throw_away_node::is_orphan() const {
 void print_throw_away(const option_values& chosen, const banner_facts& x) {
   std::error_code ignored;
   // Without a webhook, the node has not created this secret.
-  const auto signing = secret_or_empty(chosen.webhook.secret_file, secret_of);
+  const auto signing
+    = chosen.webhook.secret.empty()
+        ? secret_or_empty(chosen.webhook.secret_file, secret_of)
+        : chosen.webhook.secret;
   const auto line
     = wire::json_object{}
         .text("version", x.version)

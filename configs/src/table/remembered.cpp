@@ -24,6 +24,7 @@ constexpr remembered_option remembered_options[]{
   {"webhook.grpc-addr", "", "webhook.http-addr"},
   {"webhook.agent-http-addr"},
   {"webhook.veto-addr"},
+  {"webhook.before-send-addr"},
   {"webhook.focus-events"},
   {"backup.url"},
   {"client-api.closed-on", "false", nullptr, true},

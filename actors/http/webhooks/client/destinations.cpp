@@ -52,12 +52,15 @@ std::optional<outbound::url> with_event(std::optional<outbound::url> x,
   return x;
 }
 
-/// Returns the `X-Jindou-Signature` header. The signature also covers the time,
-/// so that the receiver can reject replayed requests.
-std::string signature_line(std::string_view secret, const std::string& time,
-                           std::string_view body) {
+/// Adds the signature in jindou's header and in those of WuKongIM v3. It also
+/// covers the time, so that the receiver can reject replayed requests.
+void add_signature(std::vector<std::string>& headers, std::string_view secret,
+                   const std::string& time, std::string_view body) {
   const auto mac = hmac_sha256(secret, (time + '.').append(body));
-  return "X-Jindou-Signature: t=" + time + ",v1=" + hex_of(as_bytes(mac));
+  const auto digest = hex_of(as_bytes(mac));
+  headers.push_back("X-Jindou-Signature: t=" + time + ",v1=" + digest);
+  headers.push_back("X-WK-Timestamp: " + time);
+  headers.push_back("X-WK-Signature: sha256=" + digest);
 }
 
 } // namespace
@@ -95,6 +98,11 @@ destinations::of(const option_values& chosen) {
   res.urls[index_of(hook::agent)] = with_event(agents, hook::notify);
   res.urls[index_of(hook::veto)] = with_event(
     read("webhook.veto-addr", chosen.webhook.veto_addr), hook::veto);
+  res.urls[index_of(hook::before_send)] = with_event(
+    read("webhook.before-send-addr", chosen.webhook.before_send_addr),
+    hook::before_send);
+  res.before_send_secret = chosen.webhook.before_send_secret;
+  res.secret = chosen.webhook.secret;
   res.urls[index_of(hook::data_source)]
     = read("datasource.addr", chosen.datasource.addr);
   res.proxy = read("webhook.proxy", chosen.webhook.proxy);
@@ -116,8 +124,11 @@ outbound::http_request destinations::request_for(hook which, std::string body,
     res.headers = {"Content-Type: application/grpc", "TE: trailers"};
   else
     res.headers = {"Content-Type: application/json"};
-  if (!secret.empty())
-    res.headers.push_back(signature_line(secret, std::to_string(now), body));
+  const auto& key = which == hook::before_send && !before_send_secret.empty()
+                      ? before_send_secret
+                      : secret;
+  if (!key.empty())
+    add_signature(res.headers, key, std::to_string(now), body);
   res.body = res.to.grpc ? outbound::grpc_request_body(name_of(which), body)
                          : std::move(body);
   return res;

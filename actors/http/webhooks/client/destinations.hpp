@@ -23,6 +23,8 @@ struct destinations {
   /// The key with which requests are signed. If it is empty, they are not
   /// signed.
   std::string secret;
+  /// Replaces `secret` for `msg.before_send`, unless it is empty.
+  std::string before_send_secret;
 
   /// Builds the destinations from the options.
   /// Errors: a message that names the invalid option.

@@ -8,6 +8,17 @@
 
 namespace jindou::actors::webhooks {
 
+namespace {
+
+std::int64_t timeout_ms_of(hook which, const option_values& x) {
+  if (which == hook::before_send)
+    return whole_ms(x.webhook.before_send_timeout);
+  return whole_ms(which == hook::veto ? x.webhook.veto_timeout
+                                      : x.webhook.timeout);
+}
+
+} // namespace
+
 http_client::http_client(shared_options config, destinations all,
                          std::shared_ptr<hook_health> health,
                          std::function<std::int64_t()> now_ms,
@@ -55,9 +66,7 @@ void http_client::post(hook which, std::string body, response_fun done) {
   if (request->to.grpc && request->body
       && request->body->size() > outbound::grpc_request_bytes_max)
     return done({.status = 413, .grpc_result = "larger than 4 MiB"});
-  auto time = which == hook::veto ? config_->webhook.veto_timeout
-                                  : config_->webhook.timeout;
-  request->deadline_ms = steady_ms() + whole_ms(time);
+  request->deadline_ms = steady_ms() + timeout_ms_of(which, *config_);
   send(which, request, std::move(done));
 }
 
@@ -71,7 +80,14 @@ void http_client::send(hook which,
         health_->note(which, x, steady_ms());
         f(std::move(x));
       };
-  pool_.add({request, std::move(on_response)});
+  outbound::connection_pool::request x{request, std::move(on_response)};
+  // The back end gets its whole time. Otherwise a flood could cause timeouts,
+  // and pass with `webhook.before-send-on-timeout`.
+  if (which == hook::before_send && request->redirects == 0)
+    x.on_begin = [request, time_ms = timeout_ms_of(which, *config_)] {
+      request->deadline_ms = steady_ms() + time_ms;
+    };
+  pool_.add(std::move(x));
 }
 
 std::shared_ptr<outbound::connection>

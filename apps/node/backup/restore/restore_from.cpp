@@ -115,7 +115,8 @@ void warn_of_secrets(const configs::options& chosen,
              + ", which differs from the backup. If other programs use the "
                "secret of the backup, copy it over this file");
   const auto& signing = chosen.webhook.secret_file;
-  if (!signing.empty() && access(signing.c_str(), F_OK) != 0)
+  if (!signing.empty() && chosen.webhook.secret.empty()
+      && access(signing.c_str(), F_OK) != 0)
     complain(signing
              + " is missing. Put the webhook secret there, or the node creates "
                "a new one that your back end does not know");
