@@ -125,7 +125,9 @@ sync_request parse_sync(json_fields& x) {
   out.limit = static_cast<std::uint32_t>(
     std::clamp<std::int64_t>(limit, 0, std::int64_t{limits::history_rows_max}));
   out.up = x.flag("pull_mode");
-  out.snapshots = x.name("event_summary_mode") != "basic";
+  const auto summary_mode = x.name("event_summary_mode");
+  out.snapshots = summary_mode != "basic";
+  out.asks_for_streams = x.flag("include_event_meta") || !summary_mode.empty();
   out.with_deleted = x.flag("include_deleted");
   out.peer_channel_id = x.optional_flag("peer_channel_id");
   out.brief = read_reactions_form(x, out.login_uid);

@@ -35,6 +35,8 @@ struct sync_request {
   message_seq hidden_to = 0;
   id_form ids = id_form::number;
   brief_form brief = {};
+  /// The request has `event_summary_mode` or `include_event_meta`.
+  bool asks_for_streams = false;
 };
 
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.

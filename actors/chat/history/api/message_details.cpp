@@ -102,8 +102,9 @@ void add_expiry_times(const http_call& call,
 waiting<result<shown_streams>>
 prepare_messages(http_call& call, const channel_key& channel,
                  std::span<stored_message> messages, wanted_details wanted) {
-  auto members
-    = co_await read_streams(call, channel, messages, wanted.snapshots);
+  result<shown_streams> members = shown_streams{};
+  if (wanted.streams)
+    members = co_await read_streams(call, channel, messages, wanted.snapshots);
   if (!members)
     co_return members;
   const auto most = wanted.brief.payload_bytes_max;

@@ -21,6 +21,8 @@ struct wanted_details {
   bool reactions = true;
   bool replies = true;
   bool hidden_senders = true;
+  /// If false, the messages have no fields of streams.
+  bool streams = true;
 };
 
 /// Leaves out what the page says that its channel does not have.

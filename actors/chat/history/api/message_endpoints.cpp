@@ -2,6 +2,7 @@
 #include "actors/chat/history/api/message_details.hpp"
 #include "actors/chat/history/api/send_actions.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/streams/api/stream_calls.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
@@ -65,8 +66,8 @@ waiting<result<page_read>> read_page(http_call& call, sync_request request) {
     co_return lines.error();
   found->missing.insert(found->missing.end(), lines->begin(), lines->end());
   std::ranges::sort(found->missing);
-  const auto details
-    = details_of_page(*found, request.brief, request.snapshots);
+  auto details = details_of_page(*found, request.brief, request.snapshots);
+  details.streams = shows_streams(call, request.asks_for_streams);
   auto streams = co_await prepare_messages(call, request.channel,
                                            found->messages, details);
   if (!streams)

@@ -4,6 +4,7 @@
 #include "actors/chat/streams/api/stream_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/dialects.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -41,6 +42,13 @@ void hide_private_streams(const http_call& call,
     std::erase_if(streams, std::mem_fn(&stream_state::has_had_private_event));
 }
 
+void sort_streams(const http_call& call, std::vector<stream_state>& streams) {
+  if (call.caller.is_manager()
+      && has_rule(*call.options.config,
+                  dialect_rule::streams_are_sorted_by_key))
+    std::ranges::sort(streams, {}, &stream_state::key);
+}
+
 /// A client cannot see who has written a payload. So it would offer a Stop for
 /// any `stoppable_by`, which only the back end may set.
 void mark_not_stoppable(std::span<const stored_message* const> streamed,
@@ -53,6 +61,12 @@ void mark_not_stoppable(std::span<const stored_message* const> streamed,
 }
 
 } // namespace
+
+bool shows_streams(const http_call& call, bool are_asked_for) {
+  return are_asked_for || call.caller.is_user()
+         || !has_rule(*call.options.config,
+                      dialect_rule::streams_only_on_request);
+}
 
 waiting<result<shown_streams>>
 read_streams(http_call& call, const channel_key& channel,
@@ -70,6 +84,7 @@ read_streams(http_call& call, const channel_key& channel,
       hide_private_streams(call, streams);
       if (streams.empty())
         continue;
+      sort_streams(call, streams);
       out[x.seq] = streams_json(x.body.client_msg_no, streams, detail);
       bytes += out[x.seq].size();
       if (bytes > shown_stream_bytes_max)

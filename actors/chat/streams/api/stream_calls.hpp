@@ -8,6 +8,9 @@
 /// Functions with which the message endpoints read stream data.
 namespace jindou::actors::http {
 
+/// True if a page of the history has the fields of streams.
+bool shows_streams(const http_call& call, bool are_asked_for);
+
 /// Reads the streams of those `messages` that have the stream flag in their
 /// `setting`. Once the result exceeds 16 MiB, the remaining streams are
 /// returned without their content.
