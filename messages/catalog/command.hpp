@@ -3,6 +3,7 @@
 #include "messages/basics/bytes.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/basics/result.hpp"
+#include "messages/chat/conversations/activation.hpp"
 #include "messages/chat/conversations/conversation_commands.hpp"
 #include "messages/chat/conversations/inbox_commands.hpp"
 #include "messages/chat/conversations/settings_commands.hpp"
@@ -72,7 +73,7 @@ struct any
         group_put, announcements_put, finality_put, flags_put, quote_put,
         quote_drop, import_extend, invite_put, invite_drop, invite_join,
         join_request_put, join_request_end, vote_put, poll_close, bar_put,
-        sanctions_keep> {
+        sanctions_keep, activation_put> {
   using variant::variant;
 
   any() = default;

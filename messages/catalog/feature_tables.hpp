@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/chat/conversations/activation.hpp"
 #include "messages/chat/conversations/alert_tables.hpp"
 #include "messages/chat/conversations/catch_up_tables.hpp"
 #include "messages/chat/conversations/inbox_mark_row.hpp"
@@ -22,6 +23,7 @@
 #include "messages/chat/groups/tables/staff_row.hpp"
 #include "messages/chat/groups/tables/watcher_chat_row.hpp"
 #include "messages/chat/history/change_author_row.hpp"
+#include "messages/chat/history/command_binding_row.hpp"
 #include "messages/chat/history/command_tables.hpp"
 #include "messages/chat/imports/imported_reading_row.hpp"
 #include "messages/chat/invites/invite_tables.hpp"
@@ -95,7 +97,8 @@ using feature_tables = table_list<
   slow_mode_row, poll_row, vote_row, poll_list_row, emoji_total_row,
   emoji_rank_row, barred_row, watcher_chat_row, back_end_bar_row,
   back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
-  invite_bans_row, answer_row, answer_list_row, stream_start_row>;
+  invite_bans_row, answer_row, answer_list_row, stream_start_row,
+  activation_row, activation_order_row, command_binding_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

@@ -134,6 +134,7 @@ std::vector<command::any> some_commands() {
     c::marks_put{{{1, "u1", 1, 2}}, {{"u1", group, 1, true}}},
     c::draft_put{{"u1", group, {}, {}, "draft"}, 1},
     c::pin_put{group, 1, 77, "u1"},
+    c::activation_put{"u1", group},
     c::inbox_marks_put{"u1", group, 1, true, true},
     c::group_erase{made},
     c::group_erase_end{made, 1},

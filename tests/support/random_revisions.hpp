@@ -52,7 +52,7 @@ inline command::any random_poll(storage::state& in, random_commands& random,
   return x;
 }
 
-/// Returns a reaction, a vote, a pin or an inbox mark at the end of a channel.
+/// Returns a reaction, a vote, a pin, an inbox mark or an activation.
 inline command::any random_reaction(storage::state& in,
                                     random_commands& random) {
   const auto* of = *in.channels().find(
@@ -66,6 +66,8 @@ inline command::any random_reaction(storage::state& in,
   if (random.below(5) == 0)
     return command::inbox_marks_put{random.uid(), channel, seq,
                                     random.below(2) == 0, random.below(2) == 0};
+  if (random.below(8) == 0)
+    return command::activation_put{random.uid(), channel, random.below(4) != 0};
   if (random.below(4) == 0)
     return random_poll(in, random, channel, seq);
   if (random.below(6) == 0)

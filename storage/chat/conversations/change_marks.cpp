@@ -7,6 +7,7 @@
 #include "messages/chat/marks/receipt_tables.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/system/numbers.hpp"
+#include "storage/chat/conversations/apply_activations.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -137,10 +138,12 @@ void change_marks::mark(const std::string& uid, const channel_key& channel) {
   state_.rows().put(keyed::conversation_change_row{uid, channel, index_});
 }
 
-void change_marks::drop_rows_of(const conversation_row& x) {
+result<void> change_marks::drop_rows_of(const conversation_row& x) {
   state_.rows().drop<keyed::conversation_change_row>(x.uid, x.channel);
   if (state_.mark().feature_level >= sixth_feature_level)
     state_.rows().drop<keyed::inbox_mark_row>(x.uid, x.channel);
+  TRY(drop_activation(state_, x.uid, x.channel));
+  return {};
 }
 
 result<void> change_marks::settings(const std::string& uid,
@@ -179,7 +182,7 @@ result<void> change_marks::left(const conversation_row& x) {
   if (!marks(x))
     return {};
   report(chat_change::kind::listing, x.channel, x.uid);
-  drop_rows_of(x);
+  TRY(drop_rows_of(x));
   auto& rows = state_.rows();
   TRY(newest, rows.list(rows_with<left_chat_row>(x.uid), 1));
   const auto number
@@ -196,7 +199,7 @@ result<void> change_marks::left(const conversation_row& x) {
 result<void> change_marks::forgotten(const conversation_row& x) {
   if (!marks(x))
     return {};
-  drop_rows_of(x);
+  TRY(drop_rows_of(x));
   return forgotten(x.uid, x.channel);
 }
 

@@ -96,7 +96,7 @@ private:
                     std::uint64_t channel_row::* what);
   bool marks(const conversation_row& x) const;
   void mark(const std::string& uid, const channel_key& channel);
-  void drop_rows_of(const conversation_row& x);
+  result<void> drop_rows_of(const conversation_row& x);
   result<void> end_cursors(std::string_view uid, std::uint64_t before);
   void report(chat_change::kind what, const channel_key& channel,
               std::string uid = {}) const;

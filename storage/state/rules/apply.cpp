@@ -6,6 +6,7 @@
 #include "messages/chat/files/file_status.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/raft/membership.hpp"
+#include "storage/chat/conversations/apply_activations.hpp"
 #include "storage/chat/conversations/apply_inbox_marks.hpp"
 #include "storage/chat/files/apply_files.hpp"
 #include "storage/chat/groups/rules/apply_group_erasure.hpp"
@@ -109,7 +110,7 @@ using plain_rules
   = rule_list<retention_rules, revision_rules, mark_rules, reaction_rules,
               pin_rules, inbox_rules, report_rules, push_rules, reminder_rules,
               file_rules, quote_rules, poll_rules, import_rules, sanction_rules,
-              table_rules>;
+              activation_rules, table_rules>;
 
 /// The rules that also change records and lists through `applying`.
 using list_rules

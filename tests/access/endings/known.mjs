@@ -36,7 +36,7 @@ export const commands = {
   }),
   others: words({
     'They change only what one user has': `device_put conversation_read settings_put marks_put inbox_marks_put draft_put
-      reminders_put block_put push_put push_claim push_drop push_options_put`,
+      activation_put reminders_put block_put push_put push_claim push_drop push_options_put`,
     'They count a quota, or free disk space': `log_trim contacts_charge invitations_charge upload_refund uses_recount
       holds_sweep report_put report_expire`,
     'They end no message, and access.test.mjs or rights.test.mjs has their effect on the rights': `channel_disband members_clear

@@ -53,6 +53,6 @@ concept waits_for_erasure
                   command::conversation_drop, command::conversation_read,
                   command::conversations_open, command::conversations_drop,
                   command::settings_put, command::inbox_marks_put,
-                  command::pending_put>;
+                  command::activation_put, command::pending_put>;
 
 } // namespace jindou::storage

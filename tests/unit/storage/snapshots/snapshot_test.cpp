@@ -104,7 +104,8 @@ protected:
     put(due_alert_row{group, "eve"}, stale_quotes_row{group, n},
         imported_reading_row{group}, invite_row{group, "secret"},
         join_request_row{group, "fay"}, own_move_row{group, "ben"},
-        slow_mode_row{group, 5});
+        slow_mode_row{group, 5}, command_binding_row{"ben", group, 1});
+    source.run(source.make(command::activation_put{"ben", group}));
   }
 
   void put(const auto&... rows) {
