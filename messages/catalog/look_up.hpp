@@ -90,6 +90,10 @@ struct stream_owner {
   /// True if the channel has hidden, removed or expired messages. A removed
   /// message leaves no record, so any of them may have been the owner.
   bool may_be_removed = false;
+  /// These describe the message `seq`. The id is 0 if its record is corrupt.
+  message_id id = 0;
+  std::string from_uid = {};
+  bool is_streamed = false;
 };
 
 /// Searches a channel for the message that owns the streams of `client_msg_no`,

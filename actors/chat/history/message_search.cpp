@@ -135,18 +135,27 @@ find_messages(node_call& call, const message_query& wanted) {
   co_return std::move(found.all);
 }
 
-waiting<result<message_id>> find_id_by_number(node_call& call,
-                                              channel_key channel,
-                                              std::string client_msg_no,
-                                              message_filter fits) {
+waiting<result<std::optional<stored_message>>>
+find_by_number(node_call& call, channel_key channel, std::string client_msg_no,
+               message_filter fits) {
   message_query wanted{std::move(channel)};
   wanted.client_msg_nos.push_back(std::move(client_msg_no));
   found_messages found;
   const auto e = co_await add_by_number(call, wanted, found, std::move(fits));
   if (e != errc::none)
     co_return e;
-  co_return found.all.empty() ? message_id{0}
-                              : found.all.front().body.message_id;
+  co_return found.all.empty() ? std::optional<stored_message>{}
+                              : std::move(found.all.front());
+}
+
+waiting<result<message_id>> find_id_by_number(node_call& call,
+                                              channel_key channel,
+                                              std::string client_msg_no,
+                                              message_filter fits) {
+  CO_TRY(found,
+         co_await find_by_number(call, std::move(channel),
+                                 std::move(client_msg_no), std::move(fits)));
+  co_return found ? found->body.message_id : message_id{0};
 }
 
 } // namespace jindou::actors

@@ -4,6 +4,7 @@
 #include "actors/node_api/node_call.hpp"
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,12 @@ find_messages(node_call& call, const message_query& wanted);
 
 using message_filter = std::function<bool(const stored_message&)>;
 
-/// Returns the id of the newest message that has `client_msg_no` and that
-/// `fits` accepts, or 0.
+/// Returns the newest message that has `client_msg_no` and that `fits` accepts.
+waiting<result<std::optional<stored_message>>>
+find_by_number(node_call& call, channel_key channel, std::string client_msg_no,
+               message_filter fits);
+
+/// Returns the id of that message, or 0.
 waiting<result<message_id>> find_id_by_number(node_call& call,
                                               channel_key channel,
                                               std::string client_msg_no,

@@ -4,6 +4,7 @@
 #include "messages/basics/try.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 #include "messages/raft/feature_level.hpp"
+#include "messages/wire/frame.hpp"
 #include "storage/chat/history/apply_retention.hpp"
 #include "storage/chat/history/readable_seqs.hpp"
 #include "storage/chat/history/revision_reads.hpp"
@@ -52,15 +53,22 @@ result<void> add_candidates(const result<const position_block*>& block,
   return {};
 }
 
-/// True if the message `seq` has the number `client_msg_no`, or if it is
-/// corrupt and may have it.
-result<bool> may_have_number(state& in, channel& of, message_seq seq,
-                             std::string_view client_msg_no) {
+/// Describes the message `seq` if it has the number `client_msg_no`, or if it
+/// is corrupt and may have it. Otherwise the `seq` of the result is 0.
+result<stream_owner> owner_with_number(state& in, channel& of, message_seq seq,
+                                       std::string_view client_msg_no) {
   auto rec = facts_record(in, of, seq);
-  if (!rec)
-    return is_malformed_page(rec.error()) ? result<bool>{true} : rec.error();
-  auto x = command::decode_append(*rec);
-  return !x || x->client_msg_no == client_msg_no;
+  if (!rec && !is_malformed_page(rec.error()))
+    return rec.error();
+  const auto x = command::decode_append(rec ? byte_span{*rec} : byte_span{});
+  if (!x)
+    return stream_owner{.seq = seq};
+  if (x->client_msg_no != client_msg_no)
+    return stream_owner{};
+  return stream_owner{.seq = seq,
+                      .id = x->message_id,
+                      .from_uid = std::string{x->from_uid},
+                      .is_streamed = (x->setting & wire::setting::stream) != 0};
 }
 
 result<std::vector<stream_state>> wanted_streams(const fetch_streams& what,
@@ -154,13 +162,15 @@ result<stream_owner> view_of(const fetch_stream_owner& what, replica_store& of,
   res.may_be_removed = in.row.hidden_to != 0 || in.row.expired != 0;
   readable_seqs readable{of, in, lifetimes};
   for (auto seq : some.seqs) {
-    auto same = may_have_number(of, in, seq, what.client_msg_no);
-    TRY(owns, same && *same ? readable.contains(seq) : same);
+    TRY(owner, owner_with_number(of, in, seq, what.client_msg_no));
+    if (owner.seq == 0)
+      continue;
+    TRY(owns, readable.contains(seq));
     if (owns) {
-      res.seq = seq;
-      return res;
+      owner.may_be_removed = res.may_be_removed;
+      return std::move(owner);
     }
-    res.may_be_removed = res.may_be_removed || *same;
+    res.may_be_removed = true;
   }
   // If no message can be gone, an event is accepted with or without an owner.
   // So the rest of a long channel need not be searched.
