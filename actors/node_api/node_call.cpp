@@ -288,8 +288,8 @@ result<submit_outcome> outcome_of_submit(const submit_batch* back, errc e) {
   if (back == nullptr || back->items.empty())
     return errc::lost;
   const auto& item = back->items[0];
-  return submit_outcome{item.verdict, item.message_id, item.cause,
-                        item.wait_ms};
+  return submit_outcome{item.verdict, item.message_id, item.cause, item.wait_ms,
+                        item.veto_reason};
 }
 
 } // namespace
@@ -308,8 +308,14 @@ node_call::submit_all(std::vector<submit_batch> all, traces_ptr traces) {
             traces->answered_over_http(*back, e);
           to(outcome_of_submit(back, e));
         };
-    port_.deliver_channel(std::make_shared<channel_delivery>(
-      channel_batch{std::move(all[i])}, 1, std::move(answered)));
+    const auto is_rejected
+      = !all[i].items.empty() && all[i].items[0].verdict != errc::none;
+    const auto delivery = std::make_shared<channel_delivery>(
+      channel_batch{std::move(all[i])}, 1, std::move(answered));
+    if (is_rejected)
+      delivery->answer(errc::none);
+    else
+      port_.deliver_channel(delivery);
   }
   const auto outcomes = co_await replies.all();
   std::vector<submit_outcome> res;

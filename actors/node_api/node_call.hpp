@@ -28,6 +28,8 @@ struct submit_outcome {
   jindou::message_id message_id = 0;
   rejection_cause cause = rejection_cause::none;
   std::uint32_t wait_ms = 0;
+  /// See `submit_item::veto_reason`.
+  std::uint8_t veto_reason = 0;
 };
 
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a
@@ -256,7 +258,8 @@ public:
     return replies.one();
   }
 
-  /// Gives messages to their channels, all at once.
+  /// Gives messages to their channels, all at once. A message that already has
+  /// a verdict keeps it, and is only traced.
   /// Shape: one outcome per batch of one message; a channel that did not answer
   ///        shows as `verdict`.
   waiting<std::vector<submit_outcome>> submit_all(std::vector<submit_batch> all,

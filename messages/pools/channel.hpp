@@ -99,6 +99,9 @@ struct submit_batch {
   /// If true, the channel only counts the batch toward its rate limit, as for a
   /// client. It stores and pushes nothing. Edits pay this way.
   bool charge_only = false;
+  /// If true, the channel only says whether the sender may write to it. Only a
+  /// node with `webhook.before-send-addr` knows such a batch.
+  bool check_only = false;
   write_deadline deadline = no_write_deadline;
 };
 

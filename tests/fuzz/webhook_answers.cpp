@@ -29,6 +29,8 @@ void run(byte_span input) {
   require(webhooks::json_of_body(text).size() <= 3 * text.size());
   if (auto verdicts = webhooks::read_verdicts(text, 2))
     require(verdicts->size() == 2);
+  if (auto one = webhooks::read_decision(text); one && one->payload)
+    require(one->error == errc::none && !one->payload->empty());
   redirect_to(text);
   auto to = outbound::parse_url(text);
   if (!to)
@@ -46,6 +48,7 @@ inputs seeds() {
     bytes_of("\xff\xfe[\0\"\0\xe9\0\"\0]\0"sv),
     bytes_of(
       R"([{"allow":false,"reason":9,"x":[{}]},{"allow":true,"payload":"aGk="}])"),
+    bytes_of(R"({"allow":true,"payload":"aGk=","reason_code":0})"),
     bytes_of("http://elsewhere/hook"),
     bytes_of("https://me:p%40ss@[::1]:8443/hook?a=b#c")};
 }

@@ -264,6 +264,8 @@ const std::vector<exception> exceptions{
    "one bucket per address, which the users behind it take from"},
   {"actors/http/webhooks/task_inbox.hpp", "std::mutex",
    "the applier and actors add tasks, and most of them must wake no thread"},
+  {"actors/http/webhooks/before_send_hook.cpp", "std::mutex",
+   "channels and the HTTP client respond about the messages of one call"},
   {"actors/http/webhooks/hook_health.hpp", "std::mutex",
    "two threads note how the back end does; scrapes and shells read it"},
   {"actors/basics/net/asio_gate.hpp", "std::mutex",

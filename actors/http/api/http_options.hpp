@@ -175,6 +175,8 @@ struct http_options : server_options {
   node_functions node;
   /// Asks the back end about the edits of clients. It may be empty.
   veto_fun veto;
+  /// Asks the back end about its own messages. It may be empty.
+  veto_fun before_send;
 };
 
 /// Starts a server that answers with the API; see `http_listener::start`.

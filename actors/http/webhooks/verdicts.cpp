@@ -6,6 +6,7 @@
 #include "messages/wire/json/json_reader.hpp"
 
 #include <array>
+#include <set>
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -119,6 +120,91 @@ private:
   verdict_object object_;
 };
 
+/// Reads the object that responds to `msg.before_send`.
+class decision_object final : public wire::json_listener {
+public:
+  bool truth(bool x) override {
+    if (is_member("allow"))
+      allow_ = x && allow_.value_or(true);
+    return depth_ != 0;
+  }
+
+  bool number(std::string_view digits) override {
+    if (is_member("reason_code"))
+      reason_ = parse_number<std::uint8_t>(digits);
+    return depth_ != 0;
+  }
+
+  bool text(std::string_view x) override {
+    if (is_member("payload"))
+      payload_ = wire::base64_decode(x);
+    return depth_ != 0;
+  }
+
+  bool name(std::string_view x) override {
+    if (depth_ != 1)
+      return true;
+    name_ = x;
+    if ((x != "allow" && x != "payload" && x != "reason_code")
+        || !names_.insert(name_).second)
+      has_other_name_ = true;
+    return true;
+  }
+
+  bool begin_object() override {
+    ++depth_;
+    return true;
+  }
+
+  bool begin_array() override {
+    return depth_++ != 0;
+  }
+
+  bool end() override {
+    --depth_;
+    return true;
+  }
+
+  std::optional<veto_verdict> verdict() && {
+    if (allow_ == false)
+      return rejection();
+    if (!allow_ || has_other_name_
+        || (names_.contains("reason_code") && reason_ != 0)
+        || (names_.contains("payload") && (!payload_ || payload_->empty())))
+      return std::nullopt;
+    if (payload_ && payload_->size() > payload_bytes_max)
+      return veto_verdict{errc::too_large};
+    return veto_verdict{errc::none, 0, std::move(payload_)};
+  }
+
+private:
+  /// The limit of WuKongIM v3 for each payload.
+  static constexpr std::size_t payload_bytes_max = 32'767;
+  /// The protocol leaves the reason codes from here on to the back end.
+  static constexpr std::uint8_t reason_min = 128;
+
+  bool is_member(std::string_view name) const {
+    return depth_ == 1 && name_ == name;
+  }
+
+  veto_verdict rejection() const {
+    if (has_other_name_)
+      return {errc::unavailable};
+    const auto has_reason
+      = reason_ >= reason_min && !names_.contains("payload");
+    return {errc::vetoed, has_reason ? *reason_ : std::uint8_t{0}};
+  }
+
+  std::size_t depth_ = 0;
+  std::string name_;
+  /// The known names that the object has.
+  std::set<std::string> names_;
+  bool has_other_name_ = false;
+  std::optional<bool> allow_;
+  std::optional<std::uint8_t> reason_;
+  std::optional<std::string> payload_;
+};
+
 /// Converts JSON from UTF-16. Other characters than ASCII are valid only in
 /// strings, so they become escapes, which the JSON parser decodes.
 std::string json_of_utf16(std::string_view text, bool big_endian) {
@@ -156,6 +242,16 @@ std::optional<veto_verdicts> read_verdicts(std::string_view body,
       || list.found.size() != count)
     return std::nullopt;
   return std::move(list.found);
+}
+
+std::optional<veto_verdict> read_decision(std::string_view body) {
+  decision_object decision;
+  const auto text = json_of_body(body);
+  const auto read = wire::read_json(text, decision);
+  if (read.is != wire::json_extent::verdict::good
+      || text.find_first_not_of(" \t\r\n", read.at) != text.npos)
+    return std::nullopt;
+  return std::move(decision).verdict();
 }
 
 } // namespace jindou::actors::webhooks

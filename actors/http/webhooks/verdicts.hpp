@@ -23,4 +23,13 @@ std::string json_of_body(std::string_view body);
 std::optional<veto_verdicts> read_verdicts(std::string_view body,
                                            std::size_t count);
 
+/// Parses the response to `msg.before_send`. It must be a JSON object with the
+/// boolean `allow`, and optionally `payload` or `reason_code`. Returns no value
+/// for any other body.
+///
+/// Two invalid bodies never let the message pass. A rejection with another
+/// field gets `errc::unavailable`. A payload of more than 32,767 bytes gets
+/// `errc::too_large`.
+std::optional<veto_verdict> read_decision(std::string_view body);
+
 } // namespace jindou::actors::webhooks

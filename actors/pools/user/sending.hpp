@@ -58,6 +58,8 @@ struct sending {
   mutable_block plain;
   /// Not null once the back end is asked; filled before the user is woken.
   std::shared_ptr<veto_verdicts> verdicts;
+  /// The place in the chain of the handler that has asked for `verdicts`.
+  std::size_t verdicts_at = 0;
   /// The items that mention all, and whose sender's role is still to be read.
   std::vector<std::size_t> needs_role;
   /// Not null while that is read for the last of them.
@@ -67,11 +69,9 @@ struct sending {
   std::size_t at = 0;
 };
 
-/// Gives `item` another payload. Call `own_payloads` while that still exists,
-/// and then `check_limits`.
-void replace_payload(submit_item& item, std::string_view payload);
-
 /// Copies all payloads into a new `x.plain`, which the batches keep alive.
+/// After `replace_payload`, call it while the new payload still exists, and
+/// then call `check_limits`.
 void own_payloads(sending& x);
 
 /// Checks the signature of an encrypted SEND, and appends its plain payload.

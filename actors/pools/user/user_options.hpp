@@ -88,6 +88,8 @@ struct user_services {
   std::function<void(const channel_delivery_ptr&)> submit;
   /// Asks the back end before that. Empty: OnSend has no such handler.
   veto_fun veto;
+  /// The same for `msg.before_send`, which runs after `veto`.
+  veto_fun before_send;
   /// Sends a query to the applier.
   std::function<void(look_up_ptr)> look_up;
   std::function<void(history_request)> read_history;

@@ -57,12 +57,13 @@ struct batch_range {
 batch_range batch_from(const sending& x, std::size_t first, bool in_cluster) {
   const auto* last = x.frames[first];
   batch_range res{last, first, first + 1, 1};
-  for (auto bytes = last->payload.size(); res.end < x.frames.size();
+  // An item's payload can be a replacement, and far larger than its frame.
+  for (auto bytes = x.items[first].payload.size(); res.end < x.frames.size();
        ++res.end) {
     const auto* f = x.frames[res.end];
     if (!res.has_channel_of(f))
       continue;
-    bytes += f->payload.size();
+    bytes += x.items[res.end].payload.size();
     if (bytes > limits::submit_bytes_max
         || (in_cluster && last->flags.no_persist && !f->flags.no_persist))
       break;

@@ -37,13 +37,7 @@ bool pass_verdicts(sending& x, const veto_verdicts& verdicts) {
       item.verdict = errc::unavailable;
       continue;
     }
-    const auto& said = *next++;
-    item.verdict = said.error;
-    item.veto_reason = said.reason;
-    if (said.payload && *said.payload != item.payload) {
-      replace_payload(item, *said.payload);
-      replaced = true;
-    }
+    replaced |= take_verdict(item, *next++);
   }
   if (replaced)
     own_payloads(x);
@@ -61,6 +55,16 @@ void replace_payload(submit_item& item, std::string_view payload) {
   item.reading = nullptr;
 }
 
+bool take_verdict(submit_item& item, const veto_verdict& said) {
+  item.verdict = said.error;
+  item.cause = said.cause;
+  item.veto_reason = said.reason;
+  if (!said.payload || *said.payload == item.payload)
+    return false;
+  replace_payload(item, *said.payload);
+  return true;
+}
+
 void own_payloads(sending& x) {
   std::size_t bytes = 0;
   for (const auto& item : x.items)
@@ -75,19 +79,26 @@ void own_payloads(sending& x) {
   x.plain = std::move(block);
 }
 
+step user_state::ask_back_end(sending& x) {
+  return x.self->await_verdicts(x, x.self->services_->veto);
+}
+
+step user_state::ask_before_send(sending& x) {
+  return x.self->await_verdicts(x, x.self->services_->before_send);
+}
+
 /// Asks the back end whether the messages in `x` may be sent. The later events
 /// of the user's clients wait in the queue until the back end responds, as they
 /// do while the user's data is loaded.
-step user_state::ask_back_end(sending& x) {
-  auto& self = *x.self;
-  if (x.verdicts) {
+step user_state::await_verdicts(sending& x, const veto_fun& ask) {
+  if (x.verdicts && x.verdicts_at == x.at) {
     // The back end may have banned the user in the meantime. If the check has
     // to fetch the user's flags, it sets `asked` and this handler runs again.
     if (!x.asked && pass_verdicts(x, *x.verdicts))
       check_limits(x);
     return check_send_ban(x);
   }
-  auto questions = questions_of(x, self.uid_);
+  auto questions = questions_of(x, uid_);
   // If the back end is slow, the delays add up for the messages in the queue. A
   // message that has waited too long is rejected without asking. Accepting it
   // would let a high-rate sender bypass the back end's check.
@@ -98,14 +109,15 @@ step user_state::ask_back_end(sending& x) {
   }
   x.asked = false;
   x.verdicts = std::make_shared<veto_verdicts>();
-  self.awaited_ = ++self.last_request_;
-  auto resume = [me = user_actor{self.self_}, request = self.awaited_,
+  x.verdicts_at = x.at;
+  awaited_ = ++last_request_;
+  auto resume = [me = user_actor{self_}, request = awaited_,
                  to = x.verdicts](result<veto_verdicts> got) {
     if (got)
       *to = *std::move(got);
     caf::anon_send(me, user_fetched{request, 0, errc::none, nullptr});
   };
-  self.services_->veto(questions, make_reply<veto_verdicts>(std::move(resume)));
+  ask(questions, make_reply<veto_verdicts>(std::move(resume)));
   return step::retry();
 }
 

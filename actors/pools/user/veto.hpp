@@ -21,6 +21,8 @@ struct veto_question {
   const submit_item* item = nullptr;
   /// The session that sent the message. It may be null.
   const session_identity* who = nullptr;
+  /// The batch of a message from the back end. It is null for a client.
+  const submit_batch* batch = nullptr;
 };
 
 /// The result of the veto for one SEND.
@@ -30,6 +32,8 @@ struct veto_verdict {
   std::uint8_t reason = 0;
   /// With `errc::none`, the payload that replaces the one that was sent.
   std::optional<std::string> payload = {};
+  /// The cause, if the channel has rejected the sender.
+  rejection_cause cause = rejection_cause::none;
 
   bool operator==(const veto_verdict&) const = default;
 };
@@ -39,5 +43,15 @@ using veto_verdicts = std::vector<veto_verdict>;
 /// It must reply within a limited time, with one result for each message.
 using veto_fun = std::function<void(const std::vector<veto_question>&,
                                     reply_ptr<veto_verdicts>)>;
+
+/// The number of requests that one sender has open at `msg.before_send`. It is
+/// a quarter of the default `webhook.pool-size`, so that others hardly wait.
+constexpr std::size_t veto_requests_max = 16;
+
+/// Lets `item` view another payload. A retry of the message is still detected.
+void replace_payload(submit_item& item, std::string_view payload);
+
+/// Gives `item` its result. Returns true if it now views `said.payload`.
+bool take_verdict(submit_item& item, const veto_verdict& said);
 
 } // namespace jindou::actors

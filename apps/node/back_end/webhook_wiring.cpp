@@ -1,6 +1,7 @@
 #include "apps/node/back_end/webhook_wiring.hpp"
 
 #include "actors/basics/steady_ms.hpp"
+#include "actors/http/webhooks/before_send_hook.hpp"
 #include "actors/http/webhooks/client/http_client.hpp"
 #include "actors/http/webhooks/reporter.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
@@ -221,9 +222,8 @@ result<void, start_error> back_end::open(const parts& of) {
   if (!all->empty()) {
     TRY(open_client(of, *all));
     services.post = client_->poster();
+    make_vetoes(of, *all);
   }
-  if (all->has(hook::veto))
-    veto_ = webhooks::make_veto(of.config, of.stats, services.post, of.now_ms);
   if (pushes_->is_on())
     pushes_->add_service(of, services,
                          std::move(positions->extract(hook::push).mapped()));
@@ -235,6 +235,17 @@ result<void, start_error> back_end::open(const parts& of) {
       || all->has(hook::data_source))
     add_reporter(of, services, *all);
   return {};
+}
+
+void back_end::make_vetoes(const parts& of, const webhooks::destinations& all) {
+  if (all.has(hook::veto))
+    veto_
+      = webhooks::make_veto(of.config, of.stats, client_->poster(), of.now_ms);
+  if (all.has(hook::before_send))
+    before_send_ = webhooks::make_before_send(
+      {of.config, of.stats, client_->poster(),
+       [&node = of.node](const auto& x) { node.deliver_channel(x); },
+       actors::steady_ms});
 }
 
 void back_end::add_reporter(const parts& of,
@@ -301,6 +312,7 @@ back_end::read_hook_files(const option_values& chosen) const {
 
 void back_end::attach(actors::user_services& to) const {
   to.veto = veto_;
+  to.before_send = before_send_;
   if (presence_)
     to.on_online
       = [inlet = presence_](const auto& x) { inlet->on_own_change(x); };

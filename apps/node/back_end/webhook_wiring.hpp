@@ -109,6 +109,7 @@ public:
 private:
   result<void, start_error>
   open_client(const parts& of, const actors::webhooks::destinations& all);
+  void make_vetoes(const parts& of, const actors::webhooks::destinations& all);
   result<void, start_error> read_hook_files(const option_values& chosen) const;
   void add_reporter(const parts& of,
                     const actors::webhooks::feed_services& feeds,
@@ -127,7 +128,7 @@ private:
   /// The length of the list of skipped messages, as it was last read.
   std::shared_ptr<std::atomic<std::size_t>> skipped_
     = std::make_shared<std::atomic<std::size_t>>(0);
-  actors::veto_fun veto_;
+  actors::veto_fun veto_, before_send_;
   bool uses_tls_ = false;
 };
 

@@ -5,6 +5,7 @@
 #include "actors/chat/polls/api/poll_checks.hpp"
 #include "actors/chat/streams/api/event_owner.hpp"
 #include "actors/chat/threads/api/card_checks.hpp"
+#include "actors/http/api/guards/before_send.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -13,10 +14,12 @@
 #include "messages/chat/threads/quotes.hpp"
 #include "messages/dialects.hpp"
 #include "messages/raft/cache_validity.hpp"
+#include "messages/wire/reason.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <span>
+#include <utility>
 
 namespace jindou::actors::http {
 
@@ -56,6 +59,26 @@ result<void, api_error> check_content(const http_call& call,
   return card ? check_poll(call, request) : card;
 }
 
+/// A payload from `msg.before_send` passes the same checks as that of the
+/// request.
+waiting<void> ask_about(http_call& call, const send_request& request,
+                        std::vector<submit_batch>& all) {
+  return ask_before_send(call, all, [&](std::string_view payload) {
+    auto changed = request;
+    changed.payload = payload;
+    return static_cast<bool>(check_content(call, changed));
+  });
+}
+
+/// Returns the error for a message that `msg.before_send` has rejected.
+api_error error_of_veto(const submit_outcome& x) {
+  auto res = not_allowed("msg.before_send has rejected the message");
+  res.reason = x.veto_reason != 0
+                 ? x.veto_reason
+                 : static_cast<std::uint8_t>(wire::reason_of(x.verdict));
+  return res;
+}
+
 /// Lets a retry spell its payload differently.
 void add_sorted_checksum(send_request& to) {
   if (!to.once)
@@ -71,10 +94,13 @@ void add_sorted_checksum(send_request& to) {
 waiting<result<message_id, api_error>>
 find_first_attempt(http_call& call, channel_key channel,
                    const send_request& request, api_error why) {
-  // The first attempt can have lost a quote since.
-  message_filter is_same = [&request](const stored_message& x) {
+  // The first attempt can have been replaced, or have lost a quote since.
+  const auto checksum = request.sorted_checksum != 0
+                          ? request.sorted_checksum
+                          : command::payload_checksum(request.payload);
+  message_filter is_same = [&request, checksum](const stored_message& x) {
     return x.body.from_uid == request.from_uid
-           && (x.version != 0
+           && (x.version != 0 || x.body.sent_checksum == checksum
                || is_same_json(without_quotes(x.body.payload, all_quotes),
                                without_quotes(request.payload, all_quotes)));
   };
@@ -95,8 +121,14 @@ waiting<result<message_id, api_error>> submit_one(http_call& call,
   std::vector<submit_batch> one;
   one.push_back(submit_of(request));
   auto channel = one.front().channel;
+  if (call.options.before_send)
+    co_await ask_about(call, request, one);
   auto outcomes = co_await call.submit_all(std::move(one), call.options.traces);
   const auto& got = outcomes.front();
+  if (got.verdict == errc::vetoed) {
+    call.errors = error_form::coded;
+    co_return error_of_veto(got);
+  }
   if (has_failed(got.verdict, reports_refusals(call, request))) {
     if (auto why = error_of_closed_channel(got.verdict))
       co_return co_await find_first_attempt(call, std::move(channel), request,
@@ -204,7 +236,7 @@ json_response send_to_each(http_call& call, send_request request) {
   add_sorted_checksum(request);
   batch_report report{request, reports_refusals(call, request)};
   std::vector<std::string> uids;
-  for (auto& uid : request.subscribers) {
+  for (auto& uid : std::exchange(request.subscribers, {})) {
     if (has_special_characters(uid))
       report.add_failure(uid, "the uid must not contain @, # or &",
                          error_outcome::final);
@@ -214,11 +246,16 @@ json_response send_to_each(http_call& call, send_request request) {
   std::span<const std::string> left{uids};
   auto stuck = false;
   call.adds_only_messages();
+  // A wave must not outlast the write deadline, also with a slow back end.
+  const auto most
+    = call.options.before_send ? veto_requests_max : submit_wave_max;
   while (!left.empty() && !stuck) {
-    auto wave = left.first(std::min(submit_wave_max, left.size()));
+    auto wave = left.first(std::min(most, left.size()));
     left = left.subspan(wave.size());
     auto batches = wave_of(request, wave);
     call.renew_deadline();
+    if (call.options.before_send)
+      co_await ask_about(call, request, batches);
     auto outcomes
       = co_await call.submit_all(std::move(batches), call.options.traces);
     stuck = boot_clock_ms() >= call.writes_until();

@@ -91,6 +91,15 @@ void reject_mentions_of_all(submit_batch& x, const policy::chat_facts& sender,
       item.verdict = why;
 }
 
+/// Ends a batch that only asks about its sender. Its messages come later, so it
+/// does not count as an event.
+step answer_check(distribution& x) {
+  if (!x.batch().check_only)
+    return step::next();
+  x.from->answer(errc::none);
+  return step::stop(errc::none);
+}
+
 } // namespace
 
 void channel_services::build_chains() {
@@ -99,8 +108,10 @@ void channel_services::build_chains() {
       event, *stats, config->scheduler.handler_time);
     res->add("rates", &channel_state::check_rate)
       .add("view", &channel_state::check_view)
-      .add("permission", &channel_state::check_permission)
-      .add("pace", &pace_handler::check_pace)
+      .add("permission", &channel_state::check_permission);
+    if (!config->webhook.before_send_addr.empty())
+      res->add("before_send", &answer_check);
+    res->add("pace", &pace_handler::check_pace)
       .add("contacts", &channel_state::count_contact)
       .add("conversations", &channel_state::open_conversations)
       .add("store", &channel_state::build_records)
