@@ -6,14 +6,14 @@
 #include <string_view>
 #include <variant>
 
-/// The frames of the client protocol, versions 1 to 5. Texts and payloads are
+/// The frames of the client protocol, versions 1 to 6. Texts and payloads are
 /// *views* into the bytes that were decoded (or that the encoder is given):
 /// whoever keeps a frame keeps those bytes too. Field names and order are those
 /// of the protocol text; which field is on the wire at which version, codec.hpp
 /// says.
 namespace jindou::wire {
 
-constexpr std::uint8_t latest_version = 5;
+constexpr std::uint8_t latest_version = 6;
 
 /// Frame types. Wire values, never renumber.
 enum class frame_type : std::uint8_t {
@@ -117,8 +117,9 @@ struct sendack_frame {
   std::uint32_t client_seq = 0;
   std::uint32_t message_seq = 0;
   std::uint8_t reason = 0;
-  judged_press press = {};          // only in JSON-RPC
-  std::uint32_t retry_after_ms = 0; // only in JSON-RPC
+  judged_press press = {};             // only in JSON-RPC
+  std::uint32_t retry_after_ms = 0;    // only in JSON-RPC
+  std::string_view client_msg_no = {}; // version >= 6
 
   friend bool operator==(const sendack_frame&, const sendack_frame&) = default;
 };

@@ -23,6 +23,14 @@ constexpr bool has_topic(std::uint8_t bits) {
   return (bits & setting::topic) != 0;
 }
 
+/// A sequence number has 64 bits from version 6 on. A channel has fewer than
+/// 2^32 messages, so the high half is written as 0, and is ignored.
+void pass_seq(auto& pass, auto& seq, std::uint8_t v) {
+  if (std::uint32_t high = 0; v >= 6)
+    pass(high);
+  pass(seq);
+}
+
 void layout(auto& pass, is<connect_frame> auto& f, std::uint8_t) {
   pass(f.version, f.device_flag, f.device_id, f.uid, f.token,
        f.client_timestamp, f.client_key);
@@ -49,8 +57,12 @@ void layout(auto& pass, is<send_frame> auto& f, std::uint8_t v) {
   pass.rest(f.payload);
 }
 
-void layout(auto& pass, is<sendack_frame> auto& f, std::uint8_t) {
-  pass(f.message_id, f.client_seq, f.message_seq, f.reason);
+void layout(auto& pass, is<sendack_frame> auto& f, std::uint8_t v) {
+  pass(f.message_id, f.client_seq);
+  pass_seq(pass, f.message_seq, v);
+  pass(f.reason);
+  if (v >= 6)
+    pass.last_unless_empty(f.client_msg_no);
 }
 
 void layout(auto& pass, is<recv_frame> auto& f, std::uint8_t v) {
@@ -60,14 +72,17 @@ void layout(auto& pass, is<recv_frame> auto& f, std::uint8_t v) {
   pass(f.client_msg_no);
   if (has_stream_fields(f.setting, v))
     pass(f.stream_flag, f.stream_no, f.stream_id);
-  pass(f.message_id, f.message_seq, f.timestamp);
+  pass(f.message_id);
+  pass_seq(pass, f.message_seq, v);
+  pass(f.timestamp);
   if (has_topic(f.setting))
     pass(f.topic);
   pass.rest(f.payload);
 }
 
-void layout(auto& pass, is<recvack_frame> auto& f, std::uint8_t) {
-  pass(f.message_id, f.message_seq);
+void layout(auto& pass, is<recvack_frame> auto& f, std::uint8_t v) {
+  pass(f.message_id);
+  pass_seq(pass, f.message_seq, v);
 }
 
 void layout(auto& pass, is<disconnect_frame> auto& f, std::uint8_t) {

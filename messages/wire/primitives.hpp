@@ -13,6 +13,7 @@
 /// The three passes over the fields of a body. Each takes the fields of one
 /// layout in wire order: integers are big-endian with their own width, texts
 /// have a signed 16-bit length, `rest` is whatever is left.
+/// `last_unless_empty` is a text that ends the body, and is left out if empty.
 namespace jindou::wire {
 
 /// Turns the bytes of `x` around where the machine is little-endian.
@@ -31,6 +32,11 @@ public:
 
   void rest(std::string_view bytes) {
     size_ += bytes.size();
+  }
+
+  void last_unless_empty(std::string_view text) {
+    if (!text.empty())
+      add(text);
   }
 
   std::size_t size() const {
@@ -73,6 +79,11 @@ public:
     to_ += bytes.size();
   }
 
+  void last_unless_empty(std::string_view text) {
+    if (!text.empty())
+      add(text);
+  }
+
 private:
   template <std::integral T>
   void add(T field) {
@@ -105,6 +116,11 @@ public:
   void rest(std::string_view& bytes) {
     bytes = as_text(left_);
     left_ = {};
+  }
+
+  void last_unless_empty(std::string_view& text) {
+    if (!left_.empty())
+      take(text);
   }
 
   bool ok() const {

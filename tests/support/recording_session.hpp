@@ -131,8 +131,14 @@ public:
     return res;
   }
 
+  /// Reads at the version of the login.
   template <class T>
-  std::vector<T> all(std::uint8_t version = wire::latest_version) const {
+  std::vector<T> all() const {
+    return all<T>(who_ ? who_->version : wire::latest_version);
+  }
+
+  template <class T>
+  std::vector<T> all(std::uint8_t version) const {
     std::vector<T> res;
     for (auto& f : frames(version))
       if (auto* x = std::get_if<T>(&f))

@@ -37,8 +37,9 @@ std::optional<std::size_t> number_after(std::string_view name,
 }
 
 std::uint8_t version_in(std::string_view name) {
-  auto v = number_after(name, "_v").value_or(latest_version);
-  return v <= 255 ? static_cast<std::uint8_t>(v) : latest_version;
+  constexpr std::uint8_t latest_of_v2 = 5;
+  auto v = number_after(name, "_v").value_or(latest_of_v2);
+  return v <= 255 ? static_cast<std::uint8_t>(v) : latest_of_v2;
 }
 
 /// Decodes and encodes the whole of `bytes`.

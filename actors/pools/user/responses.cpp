@@ -22,6 +22,7 @@ wire::sendack_frame sendack_of_item(const submit_item& item) {
   ack.flags = item.flags;
   ack.message_id = static_cast<std::int64_t>(item.message_id);
   ack.client_seq = item.client_seq;
+  ack.client_msg_no = item.client_msg_no;
   ack.message_seq = static_cast<std::uint32_t>(item.seq);
   ack.press = item.press;
   ack.retry_after_ms = item.wait_ms;

@@ -67,6 +67,7 @@ void user_state::set_aside(const sending& failed, std::string_view why) {
   submit_item item;
   item.flags = frame.flags;
   item.client_seq = frame.client_seq;
+  item.client_msg_no = frame.client_msg_no;
   item.trace_no = trace_no_of(frame);
   item.verdict = errc::quarantined;
   item.message_id = services_->ids->next(services_->now_ms());

@@ -8,6 +8,7 @@
 #include "messages/wire/reason.hpp"
 
 #include <cstddef>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -47,23 +48,25 @@ reply_ptr<void> sendack_for(const user_services& services, session_ptr to,
   ack.client_seq = f.client_seq;
   ack.message_id
     = static_cast<std::int64_t>(services.ids->next(services.now_ms()));
-  return make_reply<void>([stats = services.stats, to = std::move(to),
-                           ack](result<void> outcome) mutable {
-    ack.message_seq = outcome ? 1 : 0;
-    ack.reason = static_cast<std::uint8_t>(
-      wire::reason_of(outcome ? errc::none : outcome.error()));
-    stats->add(counter::mark_commands);
-    stats->add(counter::mark_commands_failed, outcome ? 0 : 1);
-    stats->add(counter::frames_out);
-    const auto who = to->identity();
-    if (!who)
-      return;
-    byte_vector out;
-    (void)append_frame(*who, to->transport().websocket, ack, out,
-                       who->json_rpc ? to->take_request(ack.client_seq) : "");
-    to->send(shared_bytes{std::move(out)}, to, {1});
-    to->answered(1);
-  });
+  return make_reply<void>(
+    [stats = services.stats, to = std::move(to), ack,
+     number = std::string{f.client_msg_no}](result<void> outcome) mutable {
+      ack.client_msg_no = number;
+      ack.message_seq = outcome ? 1 : 0;
+      ack.reason = static_cast<std::uint8_t>(
+        wire::reason_of(outcome ? errc::none : outcome.error()));
+      stats->add(counter::mark_commands);
+      stats->add(counter::mark_commands_failed, outcome ? 0 : 1);
+      stats->add(counter::frames_out);
+      const auto who = to->identity();
+      if (!who)
+        return;
+      byte_vector out;
+      (void)append_frame(*who, to->transport().websocket, ack, out,
+                         who->json_rpc ? to->take_request(ack.client_seq) : "");
+      to->send(shared_bytes{std::move(out)}, to, {1});
+      to->answered(1);
+    });
 }
 
 } // namespace

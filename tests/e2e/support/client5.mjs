@@ -219,7 +219,8 @@ export class Client {
       this.takeConnack(f, r);
     else if (f.kind === type.sendack)
       this.acks.push({ flags: f.flags, id: r.i64(), clientSeq: r.u32(),
-        seq: r.u32(), reason: r.u8() });
+        seq: this.readSeq(r), reason: r.u8(),
+        ...(r.at < f.body.length && { clientMsgNo: r.str() }) });
     else if (f.kind === type.recv)
       this.takeRecv(f, r);
     else if (f.kind === type.suback)
@@ -233,6 +234,8 @@ export class Client {
     else if (f.kind === type.disconnect)
       this.disconnect = { reason: r.u8(), text: r.str() };
   }
+
+  readSeq(r) { return this.version >= 6 ? Number(r.i64()) : r.u32(); }
 
   takeConnack(f, r) {
     const ack = {};
@@ -260,7 +263,7 @@ export class Client {
     if (m.setting & 2 && this.version >= 2 && this.version < 5)
       m.stream = { flag: r.u8(), no: r.str(), id: r.i64() };
     m.id = r.i64();
-    m.seq = r.u32();
+    m.seq = this.readSeq(r);
     m.timestamp = r.i32();
     if (m.setting & 8)
       m.topic = r.str();
@@ -272,7 +275,7 @@ export class Client {
     m.text = key ? this.keys.decrypt(payload).toString() : payload;
     this.recvs.push(m);
     if (this.acknowledges)
-      this.socket.write(new Writer().i64(m.id).u32(m.seq)
+      this.socket.write(new Writer().i64(m.id)[this.version >= 6 ? 'i64' : 'u32'](m.seq)
         .frame(type.recvack, f.flags & 7));
   }
 

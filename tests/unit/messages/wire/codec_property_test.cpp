@@ -57,6 +57,10 @@ public:
     set(bytes);
   }
 
+  void last_unless_empty(std::string_view& text) {
+    set(text);
+  }
+
 private:
   template <class Frame>
   void fill(Frame& f, std::uint8_t version) {

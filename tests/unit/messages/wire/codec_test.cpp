@@ -133,6 +133,26 @@ TEST(codec_test, writes_stream_fields_only_from_version_2_to_4) {
   EXPECT_EQ(decoded_as<send_frame>(with, 2).stream_no, "st");
 }
 
+TEST(codec_test, writes_sequence_numbers_of_64_bits_from_version_6) {
+  auto hex = [](const frame& f, std::uint8_t version) {
+    byte_vector out;
+    EXPECT_EQ(encode(f, version, out), errc::none);
+    return to_hex(out);
+  };
+  std::string id = "0000000000000001";
+  sendack_frame ack{{}, 1, 2, 3, 4};
+  EXPECT_EQ(hex(ack, 6), "4015" + id + "00000002000000000000000304");
+  ack.client_msg_no = "n";
+  EXPECT_EQ(hex(ack, 6), "4018" + id + "0000000200000000000000030400016e");
+  EXPECT_EQ(hex(ack, 5), "4011" + id + "000000020000000304");
+  EXPECT_EQ(hex(recvack_frame{{}, 1, 3}, 6), "6010" + id + "0000000000000003");
+  recv_frame recv;
+  recv.message_id = 1;
+  recv.message_seq = 3;
+  recv.timestamp = 5;
+  EXPECT_TRUE(hex(recv, 6).ends_with(id + "000000000000000300000005"));
+}
+
 TEST(codec_test, refuses_to_write_a_text_above_its_limit) {
   std::string name(limits::wire_string_bytes_max, 'n');
   disconnect_frame f;
