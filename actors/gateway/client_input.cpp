@@ -81,7 +81,9 @@ client_input::reaction client_input::unwrap(std::span<std::byte>& bytes,
   return res;
 }
 
-client_input::parsed_connect client_input::parse_connect(bool may_be_json) {
+client_input::parsed_connect
+client_input::parse_connect(bool may_be_json,
+                            wire::jsonrpc::v3::offer offered) {
   parsed_connect res;
   auto json = may_be_json ? wire::jsonrpc::speaks_json(inbox_.waiting())
                           : std::optional{false};
@@ -91,7 +93,7 @@ client_input::parsed_connect client_input::parse_connect(bool may_be_json) {
   } else if (*json) {
     if (!json_)
       json_ = std::make_unique<json_inbox>();
-    res = {json_->cut_connect(inbox_.waiting()), true, {}};
+    res = {json_->cut_connect(inbox_.waiting(), offered), true, {}};
     inbox_.drop(res.taken);
     if (res.verdict != errc::none)
       res.violation = "the first JSON-RPC text is not a valid connect request";

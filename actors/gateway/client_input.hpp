@@ -52,7 +52,8 @@ public:
 
   /// Parses the CONNECT. Its first byte decides whether the client uses binary
   /// frames or JSON-RPC.
-  parsed_connect parse_connect(bool may_be_json);
+  parsed_connect parse_connect(bool may_be_json,
+                               wire::jsonrpc::v3::offer offered = {});
 
   /// Parses the next batch of requests from the buffered bytes. The batch has
   /// at most `sends_max` SENDs and SUBs. `inbox::cut` and `json_inbox::cut`

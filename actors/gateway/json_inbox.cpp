@@ -51,7 +51,8 @@ std::string open_requests::take(std::uint32_t number) {
 
 // -- the first request --------------------------------------------------------
 
-json_inbox::first_request json_inbox::cut_connect(byte_span input) {
+json_inbox::first_request json_inbox::cut_connect(byte_span input,
+                                                  jsonrpc::v3::offer offered) {
   first_request res;
   auto x = scanner_.cut(input);
   if (std::holds_alternative<wire::need_more>(x))
@@ -61,6 +62,11 @@ json_inbox::first_request json_inbox::cut_connect(byte_span input) {
   if (text == nullptr)
     return res;
   auto read = jsonrpc::decode(text->text);
+  if (read)
+    forms_ = jsonrpc::v3::forms_for(offered, *read);
+  res.v3_forms = forms_ == jsonrpc::forms::v3;
+  if (res.v3_forms)
+    read = jsonrpc::decode(text->text, jsonrpc::random_number, forms_);
   if (!read)
     return res;
   auto* connect = std::get_if<wire::connect_frame>(&read->frame);
@@ -121,7 +127,7 @@ bool json_inbox::cut_one(byte_span input, bounds& left, batch& to) {
     return false;
   to.taken += text->bytes;
   text_bytes_ = text->bytes;
-  auto read = jsonrpc::decode(text->text);
+  auto read = jsonrpc::decode(text->text, jsonrpc::random_number, forms_);
   if (!read)
     to.refused.push_back(read.error());
   else

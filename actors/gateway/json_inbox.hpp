@@ -2,6 +2,7 @@
 
 #include "actors/gateway/inbox.hpp"
 #include "messages/wire/jsonrpc/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/v3_forms.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -60,6 +61,7 @@ public:
     std::string id;
     shared_bytes bytes; // what the views point into
     std::size_t taken = 0;
+    bool v3_forms = false;
   };
 
   /// Requests for the user, texts to be answered with an error.
@@ -74,8 +76,10 @@ public:
     std::vector<std::shared_ptr<const void>> texts;
   };
 
-  /// Cuts the CONNECT. Neither verdict nor frame: more bytes are needed.
-  first_request cut_connect(byte_span input);
+  /// Cuts the CONNECT. Neither verdict nor frame: more bytes are needed. The
+  /// CONNECT and `offered` decide the forms of the whole connection.
+  first_request cut_connect(byte_span input,
+                            wire::jsonrpc::v3::offer offered = {});
 
   /// Cuts up to `limits::frames_per_batch_max` texts with at most `sends_max`
   /// SENDs and SUBs and `others_max` other requests; more of these are refused.
@@ -100,6 +104,7 @@ private:
   /// The size of the last request that was parsed, which may be `held_`.
   std::size_t text_bytes_ = 0;
   std::uint32_t last_number_ = 0;
+  wire::jsonrpc::forms forms_ = wire::jsonrpc::forms::v2;
 };
 
 } // namespace jindou::actors

@@ -1,5 +1,6 @@
 #include "actors/gateway/session_port.hpp"
 
+#include "actors/sessions/close_texts.hpp"
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/rules/login_rules.hpp"
 #include "actors/sessions/session_events.hpp"
@@ -29,6 +30,7 @@ wire::sendack_frame sendack_of(const wire::send_frame& f, message_id id,
   ack.flags = f.flags;
   ack.message_id = static_cast<std::int64_t>(id);
   ack.client_seq = f.client_seq;
+  ack.client_msg_no = f.client_msg_no;
   ack.reason = static_cast<std::uint8_t>(why);
   return ack;
 }
@@ -175,7 +177,9 @@ void session_port::close(wire::reason why, std::string_view text,
   if (auto who = identity(); who && why != wire::reason::unknown) {
     wire::disconnect_frame f;
     f.reason = static_cast<std::uint8_t>(why);
-    f.reason_text = text;
+    f.reason_text = who->v3_forms && text == close_texts::other_device
+                      ? close_texts::other_device_in_v3
+                      : text;
     frame = encoded_frame(*who, transport().websocket, f);
   }
   queue_last_frames(std::unique_lock{mx_}, std::move(frame), linger);
@@ -274,6 +278,7 @@ void session_port::queue_last_frames(guard_type guard, shared_bytes frames,
 
 bool session_port::ask_login(client_input::parsed_connect x, errc rejection) {
   client_version_ = x.connect->version;
+  v3_forms_ = x.v3_forms;
   uid_ = x.connect->uid;
   if (x.json_rpc) {
     std::lock_guard guard{mx_};
@@ -282,7 +287,7 @@ bool session_port::ask_login(client_input::parsed_connect x, errc rejection) {
   }
   auto verdict = judge_login(*x.connect);
   asked_user_ = verdict == login_verdict::ask && rejection == errc::none;
-  connect_request request{*x.connect, x.json_rpc};
+  connect_request request{*x.connect, x.json_rpc, x.v3_forms};
   if (asked_user_)
     deliver({uid_, shared_from_this(), std::move(x.bytes), {request}});
   else if (verdict == login_verdict::ask)
@@ -370,7 +375,7 @@ void session_port::refuse_login(errc why) {
   f.reason = static_cast<std::uint8_t>(wire::reason_of(why));
   f.node_id = loop_->options().node;
   auto ws = transport().websocket;
-  refuse(why, requests_ ? encoded_text(take_request(0), ws, f)
+  refuse(why, requests_ ? encoded_text(take_request(0), ws, f, v3_forms_)
                         : encoded_frame(f.server_version, ws, f));
 }
 

@@ -167,6 +167,7 @@ private:
   // The members up to `identity_` are set only once.
   std::string uid_; // The uid from the CONNECT.
   std::uint8_t client_version_ = 0;
+  bool v3_forms_ = false;
   // True if the CONNECT went to the user actor. That actor must then be
   // notified of the close.
   bool asked_user_ = false;

@@ -9,6 +9,9 @@ namespace jindou::actors::close_texts {
 constexpr std::string_view other_device = "login in other device";
 constexpr std::string_view token_replaced = "账号在其他设备上登录";
 
+/// A session with the forms of v3 gets this in place of `other_device`.
+constexpr std::string_view other_device_in_v3 = "presence_conflict";
+
 /// These go with `reason::unknown`, for which the client gets no DISCONNECT.
 constexpr std::string_view jwt_revoked = "jwt_revoked";
 constexpr std::string_view node_isolated = "node_isolated";

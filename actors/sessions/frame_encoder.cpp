@@ -2,6 +2,7 @@
 
 #include "actors/basics/net/websocket/websocket_framing.hpp"
 #include "messages/wire/codec.hpp"
+#include "messages/wire/jsonrpc/v3_forms.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <cstring>
@@ -52,7 +53,7 @@ errc append_message(bool websocket, websocket::opcode op, byte_vector& out,
 jsonrpc::refusal login_refusal(std::string_view request,
                                const wire::connack_frame& f) {
   return {std::string{request},
-          "connect refused: reasonCode " + std::to_string(f.reason)};
+          "connect refused: reasonCode " + std::to_string(f.reason), f.reason};
 }
 
 } // namespace
@@ -64,7 +65,10 @@ errc append_frame(std::uint8_t version, bool websocket, const wire::frame& f,
 }
 
 errc append_text(std::string_view request, bool websocket, const wire::frame& f,
-                 byte_vector& out) {
+                 byte_vector& out, bool v3_forms) {
+  if (v3_forms)
+    return append_message(websocket, websocket::opcode::text, out,
+                          [&] { return jsonrpc::v3::encode(f, request, out); });
   auto* ack = std::get_if<wire::connack_frame>(&f);
   if (ack != nullptr && ack->reason != accepted) {
     append_refusal(login_refusal(request, *ack), websocket, out);
@@ -102,9 +106,9 @@ shared_bytes encoded_frame(std::uint8_t version, bool websocket,
 }
 
 shared_bytes encoded_text(std::string_view request, bool websocket,
-                          const wire::frame& f) {
+                          const wire::frame& f, bool v3_forms) {
   byte_vector out;
-  if (append_text(request, websocket, f, out) != errc::none)
+  if (append_text(request, websocket, f, out, v3_forms) != errc::none)
     return {};
   return shared_bytes{std::move(out)};
 }

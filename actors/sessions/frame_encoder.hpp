@@ -24,7 +24,7 @@ errc append_frame(std::uint8_t version, bool websocket, const wire::frame& f,
 /// a success.
 /// Errors: `errc::unsupported`, then `out` is unchanged.
 errc append_text(std::string_view request, bool websocket, const wire::frame& f,
-                 byte_vector& out);
+                 byte_vector& out, bool v3_forms = false);
 
 /// Appends the answer to a text that was refused.
 void append_refusal(const wire::jsonrpc::refusal& why, bool websocket,
@@ -34,7 +34,7 @@ void append_refusal(const wire::jsonrpc::refusal& why, bool websocket,
 inline errc append_frame(const session_identity& who, bool websocket,
                          const wire::frame& f, byte_vector& out,
                          std::string_view request = {}) {
-  return who.json_rpc ? append_text(request, websocket, f, out)
+  return who.json_rpc ? append_text(request, websocket, f, out, who.v3_forms)
                       : append_frame(who.version, websocket, f, out);
 }
 
@@ -47,13 +47,13 @@ shared_bytes encoded_frame(std::uint8_t version, bool websocket,
 
 /// The same as a text.
 shared_bytes encoded_text(std::string_view request, bool websocket,
-                          const wire::frame& f);
+                          const wire::frame& f, bool v3_forms = false);
 
 /// The same for an established session.
 inline shared_bytes encoded_frame(const session_identity& who, bool websocket,
                                   const wire::frame& f,
                                   std::string_view request = {}) {
-  return who.json_rpc ? encoded_text(request, websocket, f)
+  return who.json_rpc ? encoded_text(request, websocket, f, who.v3_forms)
                       : encoded_frame(who.version, websocket, f);
 }
 

@@ -38,12 +38,15 @@ struct session_identity {
   /// The client may be a mobile SDK, which cannot read streamed messages. Its
   /// RECVs have no stream bits, and it gets EVENTs only after an opt-in.
   bool without_streams = false;
-  /// The login had a JWT without a device level. Like a master device, it keeps
-  /// its user out of `msg.offline`.
-  bool without_level = false;
+  /// Frames have the forms of WuKongIM v3. In the binary protocol, that changes
+  /// only the ids in a RECV and the text of a DISCONNECT.
+  bool v3_forms = false;
   /// The client is a visitor who has logged in without a token.
   bool without_token = false;
   wire::session_keys keys;
+  /// The login had a JWT without a device level. Like a master device, it keeps
+  /// its user out of `msg.offline`.
+  bool without_level = false;
   std::string uid;
   std::string device_id;
   /// When the connection is closed because its JWT has expired. 0 means never.

@@ -24,6 +24,8 @@ namespace jindou {
 struct connect_request {
   wire::connect_frame frame;
   bool json_rpc = false;
+  /// See `session_identity::v3_forms`.
+  bool v3_forms = false;
 };
 
 /// A session subscribes to a channel, or no longer (events Sub and Unsub).

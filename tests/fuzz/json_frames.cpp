@@ -1,6 +1,7 @@
 #include "messages/wire/codec.hpp"
 #include "messages/wire/json/json_text.hpp"
 #include "messages/wire/jsonrpc/jsonrpc.hpp"
+#include "messages/wire/jsonrpc/v3_forms.hpp"
 #include "tests/fuzz/golden.hpp"
 
 #include <nlohmann/json.hpp>
@@ -22,7 +23,7 @@ void check_json(byte_span text) {
 }
 
 void run(byte_span input) {
-  auto read = wire::decode(input, wire::latest_version);
+  auto read = wire::decode(input, 5); // the version of most seeds
   auto* x = std::get_if<wire::decoded>(&read);
   if (x == nullptr)
     return;
@@ -32,6 +33,8 @@ void run(byte_span input) {
     check_json(out);
   else
     require(out.empty());
+  if (wire::jsonrpc::v3::encode(x->frame, id, out = {}) == errc::none)
+    check_json(out);
   wire::jsonrpc::encode_error({id, id}, out = {});
   check_json(out);
 }

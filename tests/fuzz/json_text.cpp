@@ -18,7 +18,7 @@ void check_frame(const wire::jsonrpc::request& x, std::size_t text_bytes) {
   require(x.id.size() <= 6 * wire::jsonrpc::id_bytes_max + 3);
   if (auto* send = std::get_if<wire::send_frame>(&x.frame)) {
     require(!send->client_msg_no.empty());
-    require(send->payload.size() <= text_bytes);
+    require(send->payload.size() <= 6 * text_bytes);
   } else if (auto* connect = std::get_if<wire::connect_frame>(&x.frame)) {
     require(connect->uid.size() <= 3 * text_bytes);
   }

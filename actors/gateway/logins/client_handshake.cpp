@@ -5,6 +5,7 @@
 #include "actors/basics/net/websocket/upgraded_socket.hpp"
 #include "actors/basics/net/websocket/websocket_handshake.hpp"
 #include "actors/basics/steady_ms.hpp"
+#include "messages/dialects.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -22,6 +23,8 @@ client_handshake::client_handshake(io_loop& loop, client_link& link,
   come_from(peer.address(), peer.port());
   link_.counted = loop_.state().origin_of(address_);
   link_.transport.websocket = kind.websocket;
+  if (has_rule(*loop_.options().config, dialect_rule::rpc_has_v3_forms))
+    offer_ = wire::jsonrpc::v3::offer::by_default;
 }
 
 client_handshake::step client_handshake::start() {
@@ -161,6 +164,8 @@ client_handshake::finish_upgrade(const websocket::handshake& x,
     enter(stage::connect, chosen.first_frame_time);
     deadline_ms_ = std::min(deadline_ms_, latest);
     is_demo_ = websocket::has_parameter(x.target, "demo");
+    if (wire::jsonrpc::v3::is_address(x.target))
+      offer_ = wire::jsonrpc::v3::offer::all;
     link_.input.upgrade();
     res = on_connect(std::span{input}.subspan(x.taken));
   }
@@ -177,9 +182,12 @@ client_handshake::on_connect(std::span<std::byte> bytes) {
   auto& options = loop_.options();
   step res;
   res.reaction = link_.input.add(bytes, steady_ms());
-  res.login
-    = link_.input.parse_connect(!options.config->gateway.disable_json_rpc
-                                || (options.config->demo.on && is_demo_));
+  const auto may_be_json = !options.config->gateway.disable_json_rpc
+                           || (options.config->demo.on && is_demo_);
+  res.login = link_.input.parse_connect(may_be_json, offer_);
+  if (!res.login.json_rpc)
+    res.login.v3_forms
+      = has_rule(*options.config, dialect_rule::binary_has_v3_forms);
   if (!res.login.violation.empty())
     return break_off(res.login.violation);
   if (!res.login.connect)

@@ -114,6 +114,8 @@ private:
   const listener_kind kind_;
   bool waiting_ = false;
   bool is_demo_ = false; // True if the demo page opened this connection.
+  // Which logins of JSON-RPC get the forms of v3.
+  wire::jsonrpc::v3::offer offer_ = wire::jsonrpc::v3::offer::none;
 };
 
 } // namespace jindou::actors

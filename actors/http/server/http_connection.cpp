@@ -187,7 +187,7 @@ waiting<bool> http_connection::serve_one() {
   if (auto bad = fault_of_head(parser_->get()); bad != 0)
     co_return co_await write_status(bad);
   auto asked = request();
-  if (shared_.is_public() && asked.path == public_socket_path)
+  if (shared_.is_public() && is_socket_path(asked.path))
     co_return co_await public_request{*this}.serve_socket();
   if (shared_.all.transfers && asked.path.starts_with(transfer_path)) {
     file_transfer transfer{*this};

@@ -2,6 +2,7 @@
 
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/recv_memory.hpp"
+#include "messages/basics/channel_id.hpp"
 #include "messages/chat/threads/card_digests.hpp"
 
 #include <algorithm>
@@ -26,10 +27,16 @@ bool has_sent_pressed_card(std::string_view uid, const push_item& x) {
   return x.card_sender != 0 && x.card_sender == sender_digest(uid);
 }
 
+/// The adapter trusts a notice only if it has no sender. But some EasySDKs drop
+/// their connection at such a message.
+bool reads_v3_ids(const session_identity& who, const push_content& x) {
+  return who.v3_forms && (who.json_rpc || !x.is_notice);
+}
+
 } // namespace
 
 wire::recv_frame recv_for(const push_content& content, const push_item& item,
-                          std::string_view receiver) {
+                          std::string_view receiver, bool v3_ids) {
   auto& body = item.stored.body;
   wire::recv_frame f;
   f.flags = wire::flags_of(static_cast<std::uint8_t>(body.flags & 0x7));
@@ -39,11 +46,13 @@ wire::recv_frame recv_for(const push_content& content, const push_item& item,
   f.keeps_unread = (body.flags & command::append_flags::keeps_unread) != 0;
   f.press = item.press;
   f.setting = body.setting;
-  f.from_uid = body.from_uid == well_known::system_uid ? std::string_view{}
-                                                       : body.from_uid;
+  if (v3_ids || body.from_uid != well_known::system_uid)
+    f.from_uid = body.from_uid;
   f.from_name = item.from_name;
   f.from_role = static_cast<std::uint8_t>(item.from_role);
   f.channel_id = content.channel_id;
+  if (v3_ids)
+    f.channel_id = without_command_suffix(f.channel_id);
   f.channel_type = content.channel.type;
   if (f.channel_type == channel_type::person && f.channel_id == receiver)
     f.channel_id = f.from_uid;
@@ -74,17 +83,22 @@ std::size_t recv_writer::look_ahead(std::span<const presence::device> next) {
   if (!group_ || !suits_group_cipher(*content_))
     return next.size();
   std::size_t n = 0;
+  auto v3_ids = false; // the ids are signed
   for (; n < next.size() && grouped_.size() < wire::group_cipher::receivers_max;
-       ++n)
-    if (next[n].who->encrypted)
-      grouped_.push_back(&next[n].who->keys);
+       ++n) {
+    const auto& who = *next[n].who;
+    if (grouped_.empty())
+      v3_ids = reads_v3_ids(who, *content_);
+    if (who.encrypted && v3_ids == reads_v3_ids(who, *content_))
+      grouped_.push_back(&who.keys);
+  }
   if (grouped_.size() < 2) {
     grouped_.clear();
     return n;
   }
   group_->begin(grouped_);
   for (const auto& item : content_->items)
-    group_->add(recv_for(*content_, item, {}));
+    group_->add(recv_for(*content_, item, {}, v3_ids));
   return n;
 }
 
@@ -157,7 +171,7 @@ void recv_writer::append(recv_block& x, std::size_t index,
                          std::string_view receiver, bool websocket,
                          const session_identity& who) {
   const auto& item = content_->items[index];
-  auto f = recv_for(*content_, item, receiver);
+  auto f = recv_for(*content_, item, receiver, reads_v3_ids(who, *content_));
   if (who.without_streams)
     f.setting &= static_cast<std::uint8_t>(
       ~(wire::setting::stream | wire::setting::old_stream));

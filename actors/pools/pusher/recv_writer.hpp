@@ -72,13 +72,14 @@ public:
     bool json_rpc = false;
     bool websocket = false;
     bool without_streams = false;
+    bool v3_forms = false;
 
     friend bool operator==(const dialect&, const dialect&) = default;
   };
 
   static dialect dialect_of(const session& to, const session_identity& who) {
     return {who.version, who.json_rpc, to.transport().websocket,
-            who.without_streams};
+            who.without_streams, who.v3_forms};
   }
 
 private:
@@ -111,8 +112,9 @@ bool is_as_for_others(const push_content& x, std::string_view receiver,
 
 /// The fields of a RECV as `receiver` sees them, payload plain, not signed.
 /// A person channel named after the receiver is shown as the sender's; the
-/// system account is not shown.
+/// system account is not shown. With `v3_ids` it is, and the id of the channel
+/// does not end in ____cmd.
 wire::recv_frame recv_for(const push_content& content, const push_item& item,
-                          std::string_view receiver);
+                          std::string_view receiver, bool v3_ids = false);
 
 } // namespace jindou::actors

@@ -11,6 +11,7 @@
 #include "actors/sessions/session_table.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/catalog/command.hpp"
+#include "messages/dialects.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
 #include "messages/policy/guests.hpp"
@@ -322,7 +323,8 @@ void user_state::recv_acks(const user_delivery& from,
     if (f->flags.no_persist)
       continue;
     auto recv = session.acknowledge(static_cast<message_id>(f->message_id));
-    if (!recv || !recv->mark || !who || who->level != device_level::master)
+    if (!recv || !recv->mark || !who || who->level != device_level::master
+        || !has_rule(*services_->config, dialect_rule::recvack_reads_commands))
       continue;
     if (!marks_)
       marks_ = std::make_unique<read_marks>();

@@ -289,4 +289,10 @@ json_extent read_json(std::string_view text, json_listener& to) {
   return parser{text, to}.run();
 }
 
+bool is_one_json_value(std::string_view text, json_listener& to) {
+  const auto read = read_json(text, to);
+  return read.is == verdict::good
+         && text.find_first_not_of(json_blanks, read.at) > text.size();
+}
+
 } // namespace jindou::wire

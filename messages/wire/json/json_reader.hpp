@@ -77,6 +77,12 @@ void append_utf8(std::string& to, unsigned code);
 /// Any input after that value is ignored.
 json_extent read_json(std::string_view text, json_listener& to);
 
+/// The white space of JSON.
+constexpr std::string_view json_blanks = " \t\r\n";
+
+/// Parses `text`. Returns true if only white space surrounds its one value.
+bool is_one_json_value(std::string_view text, json_listener& to);
+
 /// A listener that makes a value from a whole text. Several of them can share
 /// one run of the parser.
 template <class T>

@@ -8,6 +8,7 @@
 #include "messages/wire/frame.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,6 +25,9 @@ constexpr std::size_t text_bytes_max = limits::frame_body_bytes_max;
 
 /// Longest id of a request: it is kept until the answer is on its way.
 constexpr std::size_t id_bytes_max = 256;
+
+/// The server whose texts a client expects. See `v3_forms.hpp`.
+enum class forms : std::uint8_t { v2, v3 };
 
 /// Says whether a connection that begins with `first` speaks JSON-RPC; nothing
 /// while there is only white space.
@@ -77,12 +81,14 @@ struct request {
   wire::frame frame;
   std::string id;                    // as JSON; "" for a notification
   std::shared_ptr<const void> texts; // what the views of `frame` point into
+  bool has_version = false;          // the text has the member `jsonrpc`
 };
 
 /// Why a text was refused, in the words that clients of the original know.
 struct refusal {
   std::string id; // as JSON; "" when it could not be read
   std::string message;
+  std::uint8_t code = 0; // the reason code, if a frame was rejected
 };
 
 /// Returns 32 random hex digits, for a SEND without client message number.
@@ -92,7 +98,8 @@ std::string random_number();
 /// EVENT that asks for message updates.
 /// Errors: everything else is refused; see `encode_error`.
 result<request, refusal> decode(std::string_view text,
-                                std::string (*fresh_number)() = random_number);
+                                std::string (*fresh_number)() = random_number,
+                                forms spoken = forms::v2);
 
 /// Appends the text of CONNACK, SENDACK, SUBACK, PONG (as answer to the request
 /// `id`, which is JSON), RECV, EVENT or DISCONNECT to `out`.

@@ -1,6 +1,8 @@
 #include "messages/system/crypto.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/text/hex.hpp"
+#include "messages/wire/base64.hpp"
+#include "messages/wire/json/json_reader.hpp"
 #include "messages/wire/json/json_text.hpp"
 #include "messages/wire/jsonrpc/jsonrpc.hpp"
 #include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
@@ -19,15 +21,34 @@ using kind = json_value::kind;
 
 using number_source = std::string (*)();
 
+/// The last version that v2 knows.
+constexpr std::uint8_t version_of_v2 = 5;
+
+/// Up to version 1.0.2, the EasySDK for Android wrote 1 as the `device_flag` of
+/// an app, which is the flag of the web. So only the forms of v3 read it.
+field device_flag_field(const members& m) {
+  return m.is_v3 && !m.has(field::device_flag) ? field::v3_device_flag
+                                               : field::device_flag;
+}
+
+/// True if a payload is JSON itself, or a string that holds JSON. A string such
+/// as "1234" is also base64, which wins in the forms of v2.
+bool is_plain_payload(const json_value& x, bool is_v3) {
+  json_listener ignored;
+  return x.is == kind::object
+         || (x.is == kind::text && is_one_json_value(x.text, ignored)
+             && (is_v3 || !base64_decode(x.text)));
+}
+
 outcome connect(members& m, number_source) {
   params_reader p{m, "ConnectParams"};
   connect_frame f;
   f.flags = p.header();
   f.version = p.integer<std::uint8_t>(field::version);
   if (m[field::version].integer.value_or(0) == 0)
-    f.version = latest_version;
+    f.version = m.is_v3 ? latest_version : version_of_v2;
   f.device_flag = p.integer<std::uint8_t>(
-    field::device_flag, "jsonrpc.DeviceFlagEnum", 0, UINT8_MAX);
+    device_flag_field(m), "jsonrpc.DeviceFlagEnum", 0, UINT8_MAX);
   f.device_id = p.text(field::device_id);
   f.uid = p.text(field::uid);
   f.token = p.text(field::token);
@@ -38,6 +59,8 @@ outcome connect(members& m, number_source) {
 }
 
 outcome send(members& m, number_source fresh) {
+  if (m.has(field::agent_routing) && m[field::agent_routing].is != kind::null)
+    return std::string{"jsonrpc: agentRouting is not supported"};
   params_reader p{m, "SendParams"};
   send_frame f;
   f.flags = p.header();
@@ -50,7 +73,7 @@ outcome send(members& m, number_source fresh) {
   f.expire = p.natural(field::expire);
   f.msg_key = p.text(field::msg_key);
   f.topic = p.text(field::topic);
-  if (m.snake_case && m[field::payload].is == kind::object)
+  if (is_plain_payload(m[field::payload], m.is_v3))
     m.payload = std::move(m[field::payload].text);
   else
     p.bytes(field::payload, m.payload);
@@ -238,10 +261,12 @@ std::string random_number() {
   return hex_of(std::as_bytes(std::span{bytes}));
 }
 
-result<request, refusal> decode(std::string_view text, number_source fresh) {
+result<request, refusal> decode(std::string_view text, number_source fresh,
+                                forms spoken) {
   if (text.size() > text_bytes_max)
     return refusal{{}, "jsonrpc: text too long"};
   auto m = std::make_shared<members>();
+  m->is_v3 = spoken == forms::v3;
   if (auto wrong = m->read(text))
     return refusal{{}, *wrong};
   auto& id = (*m)[field::id];
@@ -250,7 +275,7 @@ result<request, refusal> decode(std::string_view text, number_source fresh) {
   auto read = decode_members(*m, fresh);
   if (!read)
     return refusal{written(id), read.error()};
-  request res{*read, written(id), m};
+  request res{*read, written(id), m, m->has(field::jsonrpc)};
   if (m->snake_case && !res.id.empty())
     res.id += snake_case_mark;
   return res;

@@ -1,6 +1,7 @@
 #include "messages/wire/json/json_text.hpp"
 #include "messages/wire/jsonrpc/jsonrpc.hpp"
 #include "messages/wire/jsonrpc/jsonrpc_fields.hpp"
+#include "messages/wire/jsonrpc/jsonrpc_members.hpp"
 #include "messages/wire/reason.hpp"
 
 #include <string>
@@ -75,13 +76,13 @@ void add_press(json_writer& w, judged_press x) {
     w.truth("pressOtherText");
 }
 
-void add_members(json_writer& w, const connack_frame& f) {
-  add_number(w, "serverVersion", f.server_version);
-  add_text(w, "serverKey", f.server_key);
-  add_text(w, "salt", f.salt);
-  add_number(w, "timeDiff", f.time_diff);
-  w.number("reasonCode", f.reason);
-  w.number("nodeId", f.node_id);
+} // namespace
+
+json_writer begin_text(std::string_view id, byte_vector& out) {
+  json_writer w{out};
+  w.text("jsonrpc", "2.0");
+  add_id(w, id);
+  return w;
 }
 
 void add_members(json_writer& w, const sendack_frame& f) {
@@ -93,11 +94,7 @@ void add_members(json_writer& w, const sendack_frame& f) {
   add_number(w, "retryAfterMs", f.retry_after_ms);
 }
 
-void add_members(json_writer&, const pong_frame&) {
-  // nop
-}
-
-void add_members(json_writer& w, const recv_frame& f) {
+void add_members_before_payload(json_writer& w, const recv_frame& f) {
   // Some clients need the header even if it is empty.
   write_header(w, f.flags, f.keeps_unread, f.quiet);
   add_setting(w, f.setting);
@@ -118,6 +115,27 @@ void add_members(json_writer& w, const recv_frame& f) {
   add_text(w, "fromName", f.from_name);
   add_number(w, "fromRole", f.from_role);
   add_press(w, f.press);
+}
+
+namespace {
+
+using jsonrpc::add_members;
+
+void add_members(json_writer& w, const connack_frame& f) {
+  add_number(w, "serverVersion", f.server_version);
+  add_text(w, "serverKey", f.server_key);
+  add_text(w, "salt", f.salt);
+  add_number(w, "timeDiff", f.time_diff);
+  w.number("reasonCode", f.reason);
+  w.number("nodeId", f.node_id);
+}
+
+void add_members(json_writer&, const pong_frame&) {
+  // nop
+}
+
+void add_members(json_writer& w, const recv_frame& f) {
+  add_members_before_payload(w, f);
   w.base64("payload", f.payload);
 }
 
@@ -161,15 +179,8 @@ void add_snake_case_members(json_writer&, const auto&) {
   // nop
 }
 
-json_writer begin(byte_vector& out) {
-  json_writer w{out};
-  w.text("jsonrpc", "2.0");
-  return w;
-}
-
 errc respond(std::string_view id, const auto& f, byte_vector& out) {
-  auto w = begin(out);
-  add_id(w, id);
+  auto w = begin_text(id, out);
   w.open("result");
   add_members(w, f);
   if (id.ends_with(snake_case_mark))
@@ -180,7 +191,7 @@ errc respond(std::string_view id, const auto& f, byte_vector& out) {
 }
 
 errc notify(std::string_view method, const auto& f, byte_vector& out) {
-  auto w = begin(out);
+  auto w = begin_text({}, out);
   w.text("method", method);
   w.open("params");
   add_members(w, f);
@@ -201,7 +212,8 @@ struct form {
         || f.reason == static_cast<std::uint8_t>(reason::success))
       return respond(id, f, out);
     encode_error({std::string{id},
-                  "send rejected: reasonCode " + std::to_string(f.reason)},
+                  "send rejected: reasonCode " + std::to_string(f.reason),
+                  f.reason},
                  out);
     return errc::none;
   }
@@ -241,10 +253,9 @@ errc encode(const frame& f, std::string_view id, byte_vector& out) {
 }
 
 void encode_error(const refusal& why, byte_vector& out) {
-  auto w = begin(out);
-  add_id(w, why.id);
+  auto w = begin_text(why.id, out);
   w.open("error");
-  w.number("code", 0);
+  w.number("code", why.code);
   w.text("message", why.message);
   w.close();
   w.close();

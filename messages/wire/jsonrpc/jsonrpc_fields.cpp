@@ -51,6 +51,8 @@ constexpr std::array<known_field, field_count> known{{
   {scope::params, "param"},
   {scope::params, "type"},
   {scope::params, "data"},
+  {scope::params, "device_flag"},
+  {scope::params, "agentRouting"},
   {scope::header, "noPersist"},
   {scope::header, "redDot"},
   {scope::header, "syncOnce"},
@@ -62,9 +64,13 @@ constexpr std::array<known_field, field_count> known{{
   {scope::setting, "topic"},
 }};
 
-/// The names that the EasySDK for Android writes. Its `device_flag` is left
-/// out, because it gives an app the value 1, which is the flag of the web.
-constexpr std::array<std::pair<std::string_view, field>, 10> snake_case_names{{
+/// The names that the EasySDK for Android writes, and the others that v3 reads.
+/// `device_flag` is a field of its own, because only the forms of v3 have it.
+constexpr std::array<std::pair<std::string_view, field>, 14> snake_case_names{{
+  {"client_key", field::client_key},
+  {"msg_key", field::msg_key},
+  {"stream_no", field::stream_no},
+  {"agent_routing", field::agent_routing},
   {"device_id", field::device_id},
   {"client_timestamp", field::client_timestamp},
   {"client_msg_no", field::client_msg_no},

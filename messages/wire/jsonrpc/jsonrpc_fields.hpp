@@ -45,6 +45,8 @@ enum class field : std::uint8_t {
   param,
   type,
   data,
+  v3_device_flag,
+  agent_routing,
   // -- params.header
   no_persist,
   red_dot,
@@ -115,6 +117,8 @@ public:
   /// True if the request has a name in snake_case, as those of the EasySDK for
   /// Android have.
   bool snake_case = false;
+  /// True if the session has the forms of v3.
+  bool is_v3 = false;
 
 private:
   std::array<json_value, field_count> values_;

@@ -82,7 +82,7 @@ for (const kind of ['tcp', 'ws']) {
     const c = new JsonClient(url(kind), `e-${kind}`, 'wrong');
     clients.push(c);
     await assert.rejects(c.connect(),
-      { code: 0, message: 'connect refused: reasonCode 2' });
+      { code: 2, message: 'connect refused: reasonCode 2' });
     await c.gone();
   });
 
@@ -90,7 +90,7 @@ for (const kind of ['tcp', 'ws']) {
     const c = await login(kind, `f-${kind}`);
     await assert.rejects(c.request('dance', {}), { code: 0 });
     await assert.rejects(c.request('send',
-      { channelId: 'x', channelType: 1, payload: { type: 1 } }), { code: 0 });
+      { channelId: 'x', channelType: 1, payload: 'no base64' }), { code: 0 });
     c.link.write('{"id": [7], "method": "ping"}');
     c.link.write('{"a" "b"}');
     await eventually(() => c.errors.length === 4, 'four errors');

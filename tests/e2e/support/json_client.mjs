@@ -217,7 +217,9 @@ export class JsonClient {
   }
 
   takeRecv(m) {
-    m.content = JSON.parse(Buffer.from(m.payload, 'base64').toString());
+    // In the forms of v3, the payload can be an object.
+    m.content = typeof m.payload === 'string'
+      ? JSON.parse(Buffer.from(m.payload, 'base64').toString()) : m.payload;
     this.recvs.push(m);
     if (this.acknowledges)
       this.link.write(JSON.stringify({ method: 'recvack',

@@ -24,21 +24,26 @@ std::string_view without_client_folder(std::string_view path) {
   if (!is_at_or_below(path, folder))
     return path;
   const auto rest = path.substr(folder.size());
-  const auto is_outside_api = is_start_path(rest) || rest == public_socket_path
+  const auto is_outside_api = is_start_path(rest) || is_socket_path(rest)
                               || rest.starts_with(public_page_path);
   return is_outside_api ? path : rest;
 }
 
 /// The start does not count. With the prefix /demo, its redirect would never
-/// end behind a proxy that removes the prefix.
+/// end behind a proxy that removes the prefix. Nor does /v3 count, because with
+/// that prefix it is the start.
 bool names_something(std::string_view path, const path_test& exists) {
   if (path.starts_with(transfer_path))
     return is_file_key(path.substr(transfer_path.size()));
-  return path == public_socket_path
+  return (is_socket_path(path) && path.starts_with(public_socket_path))
          || (path != public_start_path && exists(path));
 }
 
 } // namespace
+
+bool is_socket_path(std::string_view path) {
+  return path == public_socket_path || path == "/socket/v3" || path == "/v3";
+}
 
 std::string_view inner_path_of(std::string_view path, std::string_view prefix,
                                const path_test& exists) {

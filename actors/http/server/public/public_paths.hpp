@@ -13,6 +13,9 @@ constexpr std::string_view public_setup_path = "/demo/setup";
 /// It redirects to the chat page.
 constexpr std::string_view public_start_path = "/";
 
+/// True if a WebSocket is served at this path, which has no prefix.
+bool is_socket_path(std::string_view path);
+
 /// True if the path is that of a call, a script or a file of a page.
 using path_test = std::function<bool(std::string_view)>;
 

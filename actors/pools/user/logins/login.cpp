@@ -80,13 +80,16 @@ shared_bytes connack_for(const user_services& services,
     ack.time_diff = static_cast<std::int64_t>(
       static_cast<std::uint64_t>(services.now_ms())
       - static_cast<std::uint64_t>(frame.client_timestamp));
+    if (request.json_rpc && request.v3_forms && frame.client_timestamp == 0)
+      ack.time_diff = 0;
     ack.server_key = keys.server_key;
     ack.salt = keys.salt;
   }
   ack.node_id = services.node;
   auto ws = to.transport().websocket;
-  return request.json_rpc ? encoded_text(to.take_request(0), ws, ack)
-                          : encoded_frame(version, ws, ack);
+  return request.json_rpc
+           ? encoded_text(to.take_request(0), ws, ack, request.v3_forms)
+           : encoded_frame(version, ws, ack);
 }
 
 void refuse_login(const user_services& services, const login& x, errc why) {

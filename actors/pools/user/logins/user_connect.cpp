@@ -78,6 +78,7 @@ step user_state::authenticate_login(login& x) {
   x.who.device_flag = f.device_flag;
   x.who.version = negotiated(f.version);
   x.who.json_rpc = x.request->json_rpc;
+  x.who.v3_forms = x.request->v3_forms;
   x.who.without_streams
     = may_be_mobile_sdk(x.who)
       && !x.self->services_->config->gateway.streams_to_old_clients;

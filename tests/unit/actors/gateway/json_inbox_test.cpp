@@ -48,7 +48,7 @@ TEST(json_inbox_test, cuts_the_connect_with_its_id) {
   auto first = x.cut_connect(as_bytes(connect_text + " {"));
   ASSERT_TRUE(first.connect);
   EXPECT_EQ(first.connect->uid, "u");
-  EXPECT_EQ(first.connect->version, wire::latest_version);
+  EXPECT_EQ(first.connect->version, 5);
   EXPECT_EQ(first.id, "\"c1\"");
   EXPECT_EQ(first.taken, connect_text.size());
 }

@@ -35,7 +35,8 @@ std::string inner(const std::string& path, std::string_view prefix) {
 /// Returns the inner path for each public path.
 std::map<std::string, std::string> all_public_paths() {
   std::map<std::string, std::string> res;
-  for (const auto* x : {"/socket", "/demo/", "/demo/setup", "/demo/app.js"})
+  for (const auto* x :
+       {"/socket", "/socket/v3", "/demo/", "/demo/setup", "/demo/app.js"})
     res[x] = x;
   auto of_api = paths_of_client_api();
   of_api.insert(public_file_path);
@@ -77,8 +78,9 @@ TEST(public_paths, removes_a_prefix_once_and_only_as_whole_segments) {
 }
 
 TEST(public_paths, has_only_the_client_api_below_client) {
-  for (const auto* x : {"/client", "/client/", "/client/socket", "/client/demo",
-                        "/client/demo/setup"})
+  for (const auto* x :
+       {"/client", "/client/", "/client/socket", "/client/demo",
+        "/client/demo/setup", "/client/socket/v3", "/client/v3"})
     EXPECT_EQ(inner(x, ""), x);
 }
 

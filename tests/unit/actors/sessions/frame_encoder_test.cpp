@@ -93,7 +93,7 @@ TEST(frame_encoder_test, makes_an_error_of_a_refused_login) {
   wire::connack_frame f;
   f.reason = 2;
   EXPECT_EQ(as_text(actors::encoded_text("\"c\"", false, f).span()),
-            R"({"jsonrpc":"2.0","id":"c","error":{"code":0,)"
+            R"({"jsonrpc":"2.0","id":"c","error":{"code":2,)"
             R"("message":"connect refused: reasonCode 2"}})");
   f.reason = 1;
   EXPECT_EQ(as_text(actors::encoded_text("\"c\"", false, f).span()),

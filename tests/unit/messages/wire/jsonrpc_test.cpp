@@ -138,7 +138,7 @@ TEST(jsonrpc_test, refuses_what_is_not_json) {
 TEST(jsonrpc_test, takes_defaults_for_what_a_connect_leaves_out) {
   auto read = decode(R"({"method":"connect","params":{"uid":"u1"},"id":"a"})");
   auto f = accepted<connect_frame>(read);
-  EXPECT_EQ(f.version, latest_version);
+  EXPECT_EQ(f.version, 5);
   EXPECT_EQ(f.uid, "u1");
   EXPECT_EQ(f.token, "");
   EXPECT_EQ(read->id, "\"a\"");
@@ -210,7 +210,7 @@ TEST(jsonrpc_test, responds_to_a_snake_case_send_in_the_same_style) {
             R"("message_seq":2}})");
   f.reason = 11;
   EXPECT_EQ(encoded(f, read->id),
-            R"({"jsonrpc":"2.0","id":7,"error":{"code":0,)"
+            R"({"jsonrpc":"2.0","id":7,"error":{"code":11,)"
             R"("message":"send rejected: reasonCode 11"}})");
 }
 
@@ -301,13 +301,13 @@ TEST(jsonrpc_test, answers_with_the_id_as_it_came) {
 }
 
 TEST(jsonrpc_test, names_the_first_member_of_a_wrong_type) {
-  EXPECT_EQ(refused(R"({"method":"send","id":"1","params":{"payload":{},)"
+  EXPECT_EQ(refused(R"({"method":"send","id":"1","params":{"payload":[],)"
                     R"("channelId":1}})"),
             "jsonrpc: failed to unmarshal field: send params: json: cannot "
-            "unmarshal object into Go struct field SendParams.payload of type "
+            "unmarshal array into Go struct field SendParams.payload of type "
             "[]uint8");
   EXPECT_EQ(refused(R"({"method":"send","id":"1","params":{"channelType":1.5,)"
-                    R"("payload":{}}})"),
+                    R"("payload":[]}})"),
             "jsonrpc: failed to unmarshal field: send params: json: cannot "
             "unmarshal number 1.5 into Go struct field SendParams.channelType "
             "of type int");

@@ -52,6 +52,17 @@ TEST(back_end_types_test, rejects_cards_and_status_lines) {
             errc::none);
 }
 
+TEST(back_end_types_test, passes_commands_but_no_cards_with_the_rules_of_v3) {
+  option_values config;
+  config.client_api.addr = "127.0.0.1:5002";
+  config.node.v3_rules = true;
+  const auto verdict = [&config](std::string_view payload) {
+    return moderation::check_back_end_types(config, payload, "");
+  };
+  EXPECT_EQ(verdict(R"({"type":99,"cmd":"ring"})"), errc::none);
+  EXPECT_EQ(verdict(R"({"type":99,"type":1200})"), errc::reserved_type);
+}
+
 TEST(back_end_types_test, passes_all_other_payloads) {
   for (const auto* x : {
          "",

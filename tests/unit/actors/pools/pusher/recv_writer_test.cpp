@@ -114,12 +114,14 @@ TEST(recv_writer_test, writes_the_same_for_many_receivers_at_once) {
     auto who = reader(i % 2 == 0 ? 2 : 5, i % 4 != 0);
     who.uid = {static_cast<char>('a' + i - 1)};
     who.keys.key[3] = who.keys.iv[9] = i;
+    who.v3_forms = i % 5 == 0;
     all.push_back({std::make_shared<test::recording_session>(i, io),
                    std::make_shared<session_identity>(who)});
   }
   for (auto type : {channel_type::group, channel_type::person}) {
     auto c = std::make_shared<push_content>(content_of("a", "b", type));
     c->items.push_back(content_of("another", "b", type).items[0]);
+    c->items.push_back(content_of("____system", "b", type).items[0]);
     c->items[0].origin = 3;
     recv_writer aut;
     recv_writer alone;
@@ -202,6 +204,42 @@ TEST(recv_writer_test, names_the_stream_of_a_message) {
   auto text = as_text(aut.write("b", to, json).bytes.span());
   EXPECT_NE(text.find(R"("streamNo":"stream")"), std::string_view::npos);
   EXPECT_NE(text.find(R"("streamId":"stream")"), std::string_view::npos);
+}
+
+TEST(recv_writer_test, shares_no_block_between_the_forms_of_json_rpc) {
+  test::counting_io io;
+  test::recording_session to{1, io};
+  auto c = content_of("____system", "7____cmd", channel_type::temp);
+  c.items[0].stored.body.payload = "{}";
+  recv_writer aut;
+  aut.begin(std::make_shared<push_content>(c));
+  for (const bool v3 : {false, true, false, true}) {
+    auto who = reader(6, false);
+    who.json_rpc = true;
+    who.v3_forms = v3;
+    auto text = as_text(aut.write("b", to, who).bytes.span());
+    EXPECT_TRUE(text.ends_with(
+      v3 ? R"("7","channelType":8,"fromUid":"____system","payload":{}}})"
+         : R"("7____cmd","channelType":8,"fromUid":"","payload":"e30="}})"))
+      << text;
+  }
+}
+
+TEST(recv_writer_test, names_no_sender_of_a_notice_in_a_binary_frame) {
+  test::counting_io io;
+  test::recording_session to{1, io};
+  auto who = reader(6, false);
+  who.v3_forms = true;
+  for (const bool notice : {false, true}) {
+    auto c = content_of("____system", "b", channel_type::person);
+    c.is_notice = notice;
+    recv_writer aut;
+    aut.begin(std::make_shared<push_content>(c));
+    auto x = wire::decode(aut.write("b", to, who).bytes.span(), 6);
+    auto& f = std::get<wire::recv_frame>(std::get<wire::decoded>(x).frame);
+    EXPECT_EQ(f.from_uid, notice ? "" : "____system");
+    EXPECT_EQ(f.channel_id, f.from_uid);
+  }
 }
 
 TEST(recv_writer_test, clears_the_stream_bits_only_for_mobile_sdks) {
