@@ -37,6 +37,7 @@
 #include "messages/chat/reports/evidence_tables.hpp"
 #include "messages/chat/reports/report_tables.hpp"
 #include "messages/chat/streams/answer_tables.hpp"
+#include "messages/chat/streams/event_ids_row.hpp"
 #include "messages/chat/threads/card_tables.hpp"
 #include "messages/chat/threads/quote_tables.hpp"
 #include "messages/chat/threads/thread_tables.hpp"
@@ -98,7 +99,7 @@ using feature_tables = table_list<
   emoji_rank_row, barred_row, watcher_chat_row, back_end_bar_row,
   back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
   invite_bans_row, answer_row, answer_list_row, stream_start_row,
-  activation_row, activation_order_row, command_binding_row>;
+  activation_row, activation_order_row, command_binding_row, event_ids_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

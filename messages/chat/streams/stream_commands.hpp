@@ -36,6 +36,10 @@ struct event_put {
   /// Only for a timeout: the position of the `answer_row`. If that has changed,
   /// the result is a `duplicate`. It needs a `timeout_ms`.
   std::uint64_t silent_since = 0;
+  /// The event changes nothing if its id is in the `event_ids_row`, or if its
+  /// stream or its message has ended. Only the end of a stream takes a sequence
+  /// number. It needs feature level 11 and an `owner_seq`.
+  bool is_idempotent = false;
 
   static constexpr traits declared{
     .code = op{15},
@@ -55,7 +59,7 @@ struct event_put {
     f.name(x.sent_id).name(x.from_uid).number(x.message_id).value(x.payload);
     f.trailing(x.owner_seq, x.offset);
     if (x.owner_seq != 0)
-      f.trailing(x.timeout_ms);
+      f.trailing_with_flag(x.timeout_ms, x.is_idempotent);
     if (x.owner_seq != 0 && x.timeout_ms != 0)
       f.trailing(x.silent_since);
   }

@@ -53,6 +53,11 @@ public:
     return trailing(x | (y ? (std::uint64_t{*y} + 1) << 32 : 0));
   }
 
+  /// Shape: `x` is less than 2^63.
+  writer& trailing_with_flag(std::uint64_t x, bool flag) {
+    return trailing(x | (flag ? 1ULL << 63 : 0));
+  }
+
   writer& trailing_flag(bool x) {
     return trailing(x ? 1U : 0U);
   }
@@ -181,6 +186,13 @@ public:
     x = static_cast<std::uint32_t>(both);
     if (both >> 32 != 0)
       y = static_cast<std::uint32_t>((both >> 32) - 1);
+    return *this;
+  }
+
+  body_reader& trailing_with_flag(std::uint64_t& x, bool& flag) {
+    trailing(x);
+    flag = x >> 63 != 0;
+    x &= ~(1ULL << 63);
     return *this;
   }
 

@@ -1,5 +1,6 @@
 #include "messages/basics/try.hpp"
 #include "messages/chat/history/revision.hpp"
+#include "messages/chat/streams/event_ids_row.hpp"
 #include "messages/chat/streams/stream_result.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/conversations/change_marks.hpp"
@@ -113,10 +114,13 @@ private:
                && !is_private(x.event.visibility));
   }
 
+  result<void> ignore(std::uint32_t seq, stream_status status);
+  result<void> change_once(message_streams all);
   result<void> change(message_streams all);
   void note_start(const message_streams& all);
   result<void> follow_end();
   void end_open_streams(std::span<stream_state> all);
+  void number_open_streams(std::span<stream_state> all);
   result<void> note_result();
 };
 
@@ -132,11 +136,37 @@ result<void> event_rule::run() {
   const auto timed_out
     = answer && std::ranges::any_of(stored, &stream_state::has_timed_out);
   message_streams all{std::move(stored), x.event.key};
-  if (!timed_out && !has_lost_race(x, all, in.mark().feature_level))
-    return change(std::move(all));
+  if (timed_out)
+    return ignore(all.own.seq, stream_status::error);
+  if (has_lost_race(x, all, in.mark().feature_level))
+    return ignore(all.own.seq, all.final_status());
+  return x.is_idempotent ? change_once(std::move(all)) : change(std::move(all));
+}
+
+result<void> event_rule::ignore(std::uint32_t seq, stream_status status) {
   res.duplicate = true;
-  res.changed = all.own.seq;
-  res.stream = timed_out ? stream_status::error : all.final_status();
+  res.changed = seq;
+  res.stream = status;
+  return {};
+}
+
+result<void> event_rule::change_once(message_streams all) {
+  if (all.finished || has_ended(all.own.status))
+    return ignore(all.is_new ? all.last_seq : all.own.seq, all.final_status());
+  const message_seq seq = x.owner_seq;
+  TRY(found, in.rows().find<keyed::event_ids_row>(of.key, seq));
+  auto ids = std::move(found).value_or(keyed::event_ids_row{of.key, seq});
+  if (ids.contains(x.event.event_id))
+    return ignore(all.own.seq, stream_status::open);
+  TRY(change(std::move(all)));
+  if (res.error != errc::none)
+    return {};
+  if (x.event.key == finish_stream) {
+    in.rows().drop<keyed::event_ids_row>(of.key, seq);
+    return {};
+  }
+  ids.add(x.event.event_id);
+  in.rows().put(ids);
   return {};
 }
 
@@ -185,10 +215,17 @@ result<void> event_rule::follow_end() {
   TRY(all, streams_of(in.rows(), of.chan_no, name));
   for (auto& one : all)
     one.has_one_end = has_one_end();
-  if (brings_result(all, x.event.key))
-    TRY(note_result());
-  if (ends_all_streams())
+  auto has_new_result = brings_result(all, x.event.key);
+  if (x.is_idempotent && x.event.key == finish_stream) {
+    // Even a private finish closes the main stream.
+    const auto had_result = result_among(all) != nullptr;
+    number_open_streams(all);
+    has_new_result = has_new_result || (!had_result && result_among(all));
+  } else if (ends_all_streams()) {
     end_open_streams(all);
+  }
+  if (has_new_result)
+    TRY(note_result());
   if (!answer || answer->is_ended || ending_among(all) == nullptr)
     return {};
   return book.end(*std::exchange(answer, std::nullopt));
@@ -207,10 +244,23 @@ void event_rule::end_open_streams(std::span<stream_state> all) {
   }
 }
 
+/// They take the sequence numbers before that of the finish, in key order.
+void event_rule::number_open_streams(std::span<stream_state> all) {
+  auto seq = res.changed;
+  for (auto i = all.rbegin(); i != all.rend(); ++i) {
+    if (has_ended(i->status))
+      continue;
+    close_by_finish(x.event, --seq, head.time, *i);
+    in.rows().put(stream_row{*i, of.chan_no, name});
+  }
+}
+
 /// Gives a streamed message a change number when it has finished, so that a
 /// client which gets no EVENT frames learns its text.
 result<void> event_rule::note_result() {
-  TRY(seq, message_of_streams(in.rows(), of.chan_no, name, x.owner_seq));
+  TRY(seq, answer
+             ? result<message_seq>{answer->seq}
+             : message_of_streams(in.rows(), of.chan_no, name, x.owner_seq));
   if (seq == 0)
     return {};
   TRY(drop_finished_streams(in.rows(), of.key, seq, seq));
@@ -224,6 +274,8 @@ result<void> event_rule::note_result() {
 
 result<void> applying::on(const command::event_put& x) {
   if (x.channel.id.empty() || x.client_msg_no.empty() || x.event.key.empty())
+    return refuse(errc::invalid_argument);
+  if (x.is_idempotent && state_.mark().feature_level < eleventh_feature_level)
     return refuse(errc::invalid_argument);
   TRY(to, find_or_make(x.channel));
   if (to == nullptr)

@@ -29,8 +29,12 @@ struct message_streams {
   std::size_t other_bytes = 0;
   /// The size of the main text, if that is another stream.
   std::size_t main_bytes = 0;
+  /// The other streams that have not ended.
+  std::uint32_t running = 0;
+  /// Those of them that have had no private event, and their size.
+  std::size_t running_public = 0;
+  std::size_t running_public_bytes = 0;
   bool is_new = true;
-  bool another_runs = false;
   bool finished = false;
   bool stopped = false;
 };
@@ -51,5 +55,10 @@ bool change_stream(const command::event_put& x, std::uint64_t time,
 /// stream of the message is still open. Otherwise the delta is accepted and
 /// pushed, but the stored stream does not change.
 errc check_event(const command::event_put& x, const message_streams& all);
+
+/// Ends the open stream `to` as the idempotent event `finish` does. `seq` is
+/// the sequence number for that, and `time` is the time of the log entry.
+void close_by_finish(const stream_state& finish, std::uint32_t seq,
+                     std::uint64_t time, stream_state& to);
 
 } // namespace jindou::storage

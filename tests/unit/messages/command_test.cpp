@@ -307,6 +307,19 @@ TEST(command_test, appends_the_timeout_of_an_event) {
   EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
 }
 
+TEST(command_test, marks_an_idempotent_event_in_the_top_bit_of_its_timeout) {
+  command::event_put x;
+  x.owner_seq = 7;
+  const auto plain = encoded(x).size();
+  x.is_idempotent = true;
+  for (const auto timeout_ms : {0U, 8U}) {
+    x.timeout_ms = timeout_ms;
+    EXPECT_EQ(load_le<std::uint64_t>(&encoded(x).at(plain)),
+              (1ULL << 63) + timeout_ms);
+    EXPECT_EQ(std::get<command::event_put>(*command::decode(encoded(x))), x);
+  }
+}
+
 TEST(command_test, appends_who_has_deleted_messages) {
   command::messages_delete x;
   const auto plain = encoded(x).size();

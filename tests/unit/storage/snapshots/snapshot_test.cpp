@@ -155,6 +155,7 @@ protected:
     end.event.status = stream_status::closed;
     source.run(source.make(end));
     put(keyed::stream_start_row{group, end.owner_seq, "step:one", 1});
+    put(keyed::event_ids_row{group, end.owner_seq, std::string(16, '0')});
   }
 
   static command::any busy_channel(int i) {
