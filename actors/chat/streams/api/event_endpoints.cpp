@@ -1,5 +1,4 @@
 #include "actors/basics/steady_ms.hpp"
-#include "actors/chat/history/message_search.hpp"
 #include "actors/chat/streams/api/event_owner.hpp"
 #include "actors/chat/streams/api/event_proposal.hpp"
 #include "actors/chat/streams/api/stream_json.hpp"
@@ -8,6 +7,7 @@
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/dialects.hpp"
 
 // The endpoints for the stream events of messages. Every event, including a
 // delta, goes through the log. All nodes therefore push the events in the same
@@ -33,15 +33,25 @@ api_error event_refusal(const http_call& call, errc e) {
   }
 }
 
-/// Returns the id of the streamed message of `x`, or 0. Only a message of the
-/// back end has an origin, which would have that id.
-waiting<result<message_id>> find_streamed_id(http_call& call,
-                                             const command::event_put& x) {
-  message_filter fits = [sender = x.from_uid](const stored_message& one) {
-    return (one.body.setting & wire::setting::stream) != 0
-           && (sender.empty() || one.body.from_uid == sender);
-  };
-  return find_id_by_number(call, x.channel, x.client_msg_no, std::move(fits));
+/// Sets the id and the sequence number of the message of `x`. `newest` is the
+/// newest message with its `client_msg_no`, and can be another sender's.
+waiting<result<void>> name_message(http_call& call, command::event_put& x,
+                                   const stream_origin& origin,
+                                   const stream_owner& newest) {
+  x.owner_seq = static_cast<std::uint32_t>(newest.seq);
+  if (x.message_id == 0)
+    x.message_id = origin.id;
+  if (newest.seq == 0 || (x.message_id != 0 && x.message_id == newest.id))
+    co_return result<void>{};
+  stream_origin wanted{x.channel, x.from_uid};
+  if (x.from_uid.empty() && origin.id != 0)
+    wanted.from_uid = origin.from_uid;
+  CO_TRY(found, co_await find_streamed(call, wanted, x.client_msg_no, newest));
+  if (found.seq != 0)
+    x.owner_seq = static_cast<std::uint32_t>(found.seq);
+  if (x.message_id == 0)
+    x.message_id = found.id;
+  co_return result<void>{};
 }
 
 /// Completes `x` with the channel, sender, id and sequence number of its
@@ -65,27 +75,59 @@ waiting<result<void, api_error>> attach_event(http_call& call,
       && plain_event_type(x.event.event_type).starts_with("stream.");
   if (owner->may_be_removed || chat_unknown)
     co_return event_refusal(call, errc::not_found);
-  x.owner_seq = static_cast<std::uint32_t>(owner->seq);
   x.channel = origin->channel;
-  if (x.message_id == 0)
-    x.message_id = origin->id;
-  if (x.message_id == 0 && x.owner_seq != 0) {
-    const auto id = co_await find_streamed_id(call, x);
-    if (!id)
-      co_return event_refusal(call, id.error());
-    x.message_id = *id;
-  }
+  if (const auto named = co_await name_message(call, x, *origin, *owner);
+      !named)
+    co_return event_refusal(call, named.error());
   if (x.from_uid.empty())
     x.from_uid = origin->from_uid;
   co_return result<void, api_error>{};
 }
 
+/// Completes `x` from its stored and streamed message.
+/// Errors: `not_found` if no such message matches `x`.
+waiting<result<void>> attach_to_stream(http_call& call, command::event_put& x) {
+  CO_TRY(channel, co_await channel_of_event(call, x));
+  CO_TRY(newest, co_await find_stream_owner(call, channel, x.client_msg_no));
+  const stream_origin wanted{channel, x.from_uid, x.message_id};
+  CO_TRY(found, co_await find_streamed(call, wanted, x.client_msg_no, newest));
+  if (found.seq == 0)
+    co_return errc::not_found;
+  x.channel = channel;
+  x.owner_seq = static_cast<std::uint32_t>(found.seq);
+  x.message_id = found.id;
+  x.from_uid = found.from_uid;
+  co_return result<void>{};
+}
+
+/// Like `attach_event`, but for the rule `events_need_stream`.
+waiting<result<void, api_error>> attach_stream_event(http_call& call,
+                                                     command::event_put& x) {
+  if (const auto fault = stream_event_fault(x.event); !fault.empty())
+    co_return invalid_request(std::string{fault});
+  const auto done = co_await attach_to_stream(call, x);
+  if (!done && done.error() == errc::not_found)
+    co_return invalid_request(
+      "message not found. An event needs a stored message with the setting bit "
+      "2 (stream), and with its client_msg_no, from_uid and message_id");
+  if (!done)
+    co_return event_refusal(call, done.error());
+  co_return result<void, api_error>{};
+}
+
 json_response put_event(http_call& call, command::event_put x) {
   const auto began_us = steady_us();
-  CO_TRY(co_await attach_event(call, x));
-  if (call.is_upgraded())
-    x.timeout_ms = static_cast<std::uint64_t>(
-      whole_ms(call.options.config->channel.stream_timeout));
+  const auto& config = *call.options.config;
+  const auto attach = has_rule(config, dialect_rule::events_need_stream)
+                        ? attach_stream_event
+                        : attach_event;
+  CO_TRY(co_await attach(call, x));
+  if (call.is_upgraded()) {
+    x.timeout_ms
+      = static_cast<std::uint64_t>(whole_ms(config.channel.stream_timeout));
+    if (has_rule(config, dialect_rule::events_are_idempotent))
+      make_idempotent(x);
+  }
   auto done = co_await propose_event(call, x, began_us);
   if (!done)
     co_return event_refusal(call, done.error());

@@ -112,6 +112,18 @@ waiting<result<stream_origins>> read_origins(http_call& call,
   co_return all;
 }
 
+stream_owner as_stream_owner(const stored_message& x) {
+  return {.seq = x.seq,
+          .id = x.body.message_id,
+          .from_uid = std::string{x.body.from_uid},
+          .is_streamed = (x.body.setting & wire::setting::stream) != 0};
+}
+
+bool is_wanted_stream(const stream_origin& wanted, const stream_owner& x) {
+  return x.is_streamed && (wanted.id == 0 || wanted.id == x.id)
+         && (wanted.from_uid.empty() || wanted.from_uid == x.from_uid);
+}
+
 } // namespace
 
 bool needs_origin(const command::event_put& x) {
@@ -175,6 +187,28 @@ find_stream_owner(http_call& call, const channel_key& channel,
     res.may_be_removed = !note.no_persist || note.origin.channel != channel;
   }
   co_return res;
+}
+
+waiting<result<stream_owner>> find_streamed(http_call& call,
+                                            const stream_origin& wanted,
+                                            const std::string& client_msg_no,
+                                            stream_owner newest) {
+  if (is_wanted_stream(wanted, newest))
+    co_return newest;
+  message_filter fits = [&wanted](const stored_message& x) {
+    return is_wanted_stream(wanted, as_stream_owner(x));
+  };
+  CO_TRY(found, co_await find_by_number(call, wanted.channel, client_msg_no,
+                                        std::move(fits)));
+  co_return found ? as_stream_owner(*found) : stream_owner{};
+}
+
+waiting<result<channel_key>> channel_of_event(http_call& call,
+                                              const command::event_put& x) {
+  if (!needs_origin(x))
+    co_return channel_meant(x, well_known::system_uid);
+  CO_TRY(origin, co_await origin_of(call, x));
+  co_return std::move(origin.channel);
 }
 
 } // namespace jindou::actors::http

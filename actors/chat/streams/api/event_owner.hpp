@@ -29,6 +29,19 @@ waiting<result<stream_owner>>
 find_stream_owner(http_call& call, const channel_key& channel,
                   const std::string& client_msg_no);
 
+/// Returns the newest streamed message with `client_msg_no` that fits `wanted`,
+/// whose sender and id can be missing. The `seq` of the result is 0 if there is
+/// none. It needs no search if `newest`, from `find_stream_owner`, fits.
+waiting<result<stream_owner>> find_streamed(http_call& call,
+                                            const stream_origin& wanted,
+                                            const std::string& client_msg_no,
+                                            stream_owner newest);
+
+/// Returns the stored channel of `x`. Unlike `origin_of`, it reads nothing if
+/// `x` names the channel fully. Errors: those of `origin_of`.
+waiting<result<channel_key>> channel_of_event(http_call& call,
+                                              const command::event_put& x);
+
 /// True if the stored id of the channel of `x` depends on a sender that `x`
 /// does not name.
 bool needs_origin(const command::event_put& x);

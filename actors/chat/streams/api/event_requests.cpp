@@ -8,6 +8,7 @@
 #include "messages/text/text_encoding.hpp"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace jindou::actors::http {
@@ -142,6 +143,10 @@ command::event_put parse_event(json_fields& x) {
   x.refuse_if(!seen_by.empty() && seen_by != "public" && seen_by != "private"
                 && seen_by != "restricted",
               "visibility must be public, private or restricted");
+  for (const auto* name : {"wake_uids", "wake_all"})
+    x.refuse_if(!x.json(name, SIZE_MAX).empty(),
+                "wake_uids and wake_all are not supported, because jindou has "
+                "no agent groups");
   need_plain_sender(x, out.channel.type, out.from_uid);
   take_payload(out);
   if (out.effect == event_effect::append)
@@ -160,6 +165,28 @@ std::vector<command::event_put> parse_imported_streams(json_fields& x) {
 
 std::string plain_event_type(std::string_view written) {
   return lower_case(trimmed(written));
+}
+
+std::string_view stream_event_fault(const stream_state& x) {
+  constexpr std::array<std::string_view, 7> known{
+    "stream.open",  "stream.delta",  "stream.snapshot", "stream.close",
+    "stream.error", "stream.cancel", "stream.finish"};
+  const auto type = plain_event_type(x.event_type);
+  if (std::ranges::count(known, type) == 0)
+    return "event_type must be stream.open, stream.delta, stream.snapshot, "
+           "stream.close, stream.error, stream.cancel or stream.finish";
+  if (x.key == finish_stream && type != "stream.finish")
+    return "only stream.finish can have the event_key __finish__";
+  return {};
+}
+
+void make_idempotent(command::event_put& x) {
+  x.is_idempotent = true;
+  x.event.event_type = plain_event_type(x.event.event_type);
+  if (x.event.visibility.empty())
+    x.event.visibility = "public";
+  if (x.event.key == finish_stream)
+    x.event.end_reason = end_reason_in(x.payload);
 }
 
 event_sync_request parse_event_sync(json_fields& x) {

@@ -21,6 +21,12 @@ std::vector<command::event_put> parse_imported_streams(json_fields& x);
 /// Returns the normalized form of an event type: trimmed and in lower case.
 std::string plain_event_type(std::string_view written);
 
+/// Says why `x` is none of the seven events of a stream. It is empty otherwise.
+std::string_view stream_event_fault(const stream_state& x);
+
+/// Lets the parsed event `x` be applied by the rule `events_are_idempotent`.
+void make_idempotent(command::event_put& x);
+
 /// The body of POST /message/eventsync.
 struct event_sync_request {
   /// The channel, with the id under which it is stored.
