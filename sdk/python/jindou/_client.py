@@ -179,7 +179,7 @@ class Client[M: Mode](Part[M]):
         # This call needs a reader also for a group.
         reader = {"login_uid": SYSTEM_UID, **reader_of(group, between)}
         # Tombstones are read too, so that each page says where the next one begins.
-        fixed = {**reader, "include_deleted": 1, "peer_channel_id": 0,
+        fixed = {**reader, "include_deleted": 1, "include_event_meta": 1, "peer_channel_id": 0,
                  "pull_mode": int(not newest_first)}
         start, end = count_or(0, "after", after), count_or(math.inf, "before", before)
         left = count_or(math.inf, "limit", limit)

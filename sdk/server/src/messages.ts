@@ -121,7 +121,7 @@ export async function* history(nodes: Nodes, options: HistoryOptions): AsyncGene
   // This call needs a reader also for a group.
   const reader = { login_uid: systemUid, ...readerOf(options) };
   // Tombstones are read too, so that each page says where the next one begins.
-  const fixed = { ...reader, include_deleted: 1, peer_channel_id: 0 };
+  const fixed = { ...reader, include_deleted: 1, include_event_meta: 1, peer_channel_id: 0 };
   const newestFirst = optionalFlag('newestFirst', options.newestFirst ?? undefined) === 1;
   let after = optionalCount('after', options.after ?? undefined) ?? 0;
   let before = optionalCount('before', options.before) ?? Infinity;
