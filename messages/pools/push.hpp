@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <limits>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -42,6 +43,21 @@ struct push_item {
   std::uint64_t expires_at = 0;
 };
 
+/// What a pusher needs to write a stream event in the form of WuKongIM v3.
+struct stream_event_parts {
+  /// The place of a value in `pushed_event::json`.
+  struct place {
+    std::size_t begin = 0;
+    std::size_t end = 0;
+  };
+
+  place channel_id = {};
+  /// It follows `channel_id`.
+  place message_id = {};
+  /// The time of the log entry. Units: ms since 1970.
+  std::int64_t time = 0;
+};
+
 /// The fields of an EVENT.
 struct pushed_event {
   std::string id;
@@ -50,6 +66,8 @@ struct pushed_event {
   std::string json;
   /// If true, only sessions that have asked for message updates get it.
   bool needs_opt_in = false;
+  /// Only a stream event has them.
+  std::optional<stream_event_parts> parts = {};
 };
 
 /// Messages of one channel in their order, shared by all parts of a fan-out.
