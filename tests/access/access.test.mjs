@@ -57,6 +57,8 @@ const exempt = {
   'name a user of a public group, which watchers.test.mjs tests': ['/channel/bar'],
   'serve only the manager, whose login_uid only names a chat': ['/file/delete'],
   'serve the moderators, which checkReportsAreHidden tests': ['/report/list', '/report/dismiss'],
+  'give no right, which tests/e2e/v3/history.test.mjs tests': ['/conversations/activate', '/message/cmd/bind',
+    '/message/cmd/unbind'],
   'end the run': ['/user/erase'],
 };
 
@@ -85,7 +87,7 @@ test('every route that takes a user is covered', () => {
 
 test('the read rule covers every route with a login_uid', () => {
   const checkedElsewhere = ['/channel/join', '/invite/preview', '/invite/join', '/report/create', '/file/forward', '/file/delete',
-    '/channel/create', '/channel/get', '/channel/messageupdates', '/message/thread',
+    '/channel/create', '/channel/get', '/channel/messageupdates', '/channel/messagesyncbatch', '/message/thread',
     '/file/link', '/file/upload', '/message/extra/sync', '/message/pins', '/poll/vote', '/reaction/set', '/reaction/sync'];
   const described = Object.keys(description.paths).filter((x) => Object.values(description.paths[x])
     .some(({ parameters, requestBody }) => fieldsIn([parameters, requestBody]).includes('login_uid')));

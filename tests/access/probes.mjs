@@ -115,6 +115,13 @@ export const listProbes = {
       [expected, expected, expected]];
   },
   '/conversation/page': (w, path, uid) => comparePages(w, uid, (x) => w.must(path, { uid, ...x })),
+  async '/conversation/list'(w, path, uid) {
+    const rows = [];
+    for (let page = {}; !page.done; rows.push(...page.conversations))
+      page = await w.must(path, { uid, cursor: page.next_cursor, limit: 2 });
+    return [textsOf(rows.map((x) => x.last_message)),
+      sorted(w.model.listed(uid).filter((x) => !x.disbanded).flatMap((x) => x.undeleted(uid).slice(-1)))];
+  },
   '/conversation/search': (w, path, uid) =>
     compareFoundChats(w, uid, (x) => w.must(path, { uid, ...x })),
   '/conversation/unread': (w, path, uid) =>
@@ -202,6 +209,10 @@ export const channelProbes = {
   '/channel/messagesync': async (w, path, uid, x) => [
     (await w.must(path, { ...named(x, uid), limit: 1_000 })).messages.map(textOf),
     found(x, uid, x.messages)],
+  async '/channel/messagesyncbatch'(w, path, uid, x) {
+    const { status, body } = await w.post(path, { login_uid: uid, items: [{ ...x.key, limit: 1_000 }] });
+    return [body.items?.[0].messages.map(textOf) ?? status, w.isStranger(x, uid) || !x.isFoundFor(uid) ? 400 : x.messages];
+  },
   '/messages': async (w, path, uid, x) => [
     (await w.must(path, { ...named(x, uid), message_seqs: [1],
       message_ids: [x.editableId] })).messages.map(textOf),

@@ -77,6 +77,8 @@ struct http_call : node_call, http_context {
   std::optional<json_fields> fields = {};
   /// Begins as that of the call's row. An action can choose another one.
   error_form errors = error_form::v2;
+  /// The manager's `login_uid`, once `floored_reader` has parsed it.
+  std::optional<std::string> claimed_uid = {};
   /// The channel whose access was last checked for a user, and the last message
   /// of it that the user may not see. See `hidden_up_to`.
   channel_key checked = {};

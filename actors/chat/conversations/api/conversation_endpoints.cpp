@@ -1,5 +1,6 @@
 #include "actors/chat/conversations/api/conversation_endpoints.hpp"
 
+#include "actors/chat/conversations/api/active_chats.hpp"
 #include "actors/chat/conversations/api/archived_chats.hpp"
 #include "actors/chat/conversations/api/catch_up/catch_up_action.hpp"
 #include "actors/chat/conversations/api/chat_counts.hpp"
@@ -40,7 +41,7 @@ as_shown(http_call& call, std::string uid,
          result<std::vector<conversation_view>> page) {
   if (!page)
     co_return page;
-  if (auto done = co_await hide_before_join(call, *page); !done)
+  if (auto done = co_await hide_before_join(call, uid, *page); !done)
     co_return done.error();
   if (auto done = co_await skip_system_lines(call, uid, *page); !done)
     co_return done.error();
@@ -157,36 +158,39 @@ waiting<errc> fill_in(http_call& call, std::string uid,
   for (const auto& x : asked)
     channels.insert(x.channel);
   auto found = co_await read_named_chats(call, uid, {}, std::move(channels));
-  found = co_await as_shown(call, uid, std::move(found));
   if (!found)
     co_return found.error();
   for (auto& x : asked)
     for (const auto& one : std::ranges::equal_range(*found, x.channel, {}, key))
       x = one;
+  // A member has a floor also while the conversation is missing.
+  CO_TRY(shown, co_await as_shown(call, uid, std::move(asked)));
+  asked = std::move(shown);
   co_return errc::none;
 }
 
 /// Carries out `what` of one conversation; of a channel without messages there
-/// is nothing to read or to delete.
+/// is nothing to read or to delete. `commands` go into the same proposal.
 waiting<result<void>>
 change_one(http_call& call, const conversation_request& request,
+           std::vector<command::any> commands,
            void (*what)(const conversation_request&, message_seq last,
                         command::conversation_put& to)) {
-  auto view = co_await fetch_view(call, request.channel);
-  if (!view)
-    co_return view.error();
-  if (view->last_seq == 0)
+  CO_TRY(view, co_await fetch_view(call, request.channel));
+  if (view.last_seq == 0 && commands.empty())
     co_return result<void>{};
+  if (view.last_seq == 0)
+    co_return co_await propose_for(call, request.uid, std::move(commands));
   command::conversation_put put;
   put.uid = request.uid;
   put.channel = request.channel;
   put.how = command::conversation_put::mode::raise;
-  what(request, view->last_seq, put);
-  if (put.read_to != 0 && put.read_to < view->last_seq) {
+  what(request, view.last_seq, put);
+  if (put.read_to != 0 && put.read_to < view.last_seq) {
     // Some are to stay unread, which expired ones cannot.
     fetch_read_to question{request.channel,
-                           view->last_seq,
-                           view->last_seq - put.read_to,
+                           view.last_seq,
+                           view.last_seq - put.read_to,
                            {},
                            request.uid};
     auto read_to = co_await call.read(std::move(question));
@@ -194,7 +198,6 @@ change_one(http_call& call, const conversation_request& request,
       co_return read_to.error();
     put.read_to = *read_to;
   }
-  std::vector<command::any> commands;
   commands.emplace_back(std::move(put));
   co_return co_await propose_for(call, request.uid, std::move(commands));
 }
@@ -238,24 +241,26 @@ all_conversations(http_call& call, std::string uid) {
   co_return all;
 }
 
-auto clear_unread(http_call& call, const conversation_request& x) {
-  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
-    to.read_to = last;
-  });
+waiting<result<void>> leave_unread(http_call& call, conversation_request x) {
+  CO_TRY(more, co_await activation_by_reading(call, x.uid, x.channel));
+  co_return co_await change_one(
+    call, x, std::move(more), [](const auto& by, message_seq last, auto& to) {
+      to.read_to = read_to_leave(by.unread, last);
+    });
 }
 
-auto leave_unread(http_call& call, const conversation_request& x) {
-  return change_one(call, x,
-                    [](const auto& request, message_seq last, auto& to) {
-                      to.read_to = read_to_leave(request.unread, last);
-                    });
+auto clear_unread(http_call& call, conversation_request x) {
+  x.unread = 0;
+  return leave_unread(call, std::move(x));
 }
 
-auto delete_one(http_call& call, const conversation_request& x) {
-  return change_one(call, x, [](const auto&, message_seq last, auto& to) {
-    to.deleted_at = last;
-    to.how = command::conversation_put::mode::raise_existing;
-  });
+waiting<result<void>> delete_one(http_call& call, conversation_request x) {
+  CO_TRY(more, co_await end_of_activation(call, x.uid, x.channel));
+  co_return co_await change_one(
+    call, x, std::move(more), [](const auto&, message_seq last, auto& to) {
+      to.deleted_at = last;
+      to.how = command::conversation_put::mode::raise_existing;
+    });
 }
 
 waiting<result<void>> delete_conversation(http_call& call,

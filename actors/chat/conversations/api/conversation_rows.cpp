@@ -210,7 +210,8 @@ waiting<result<std::string>> row_of(http_call& call, std::string_view uid,
   if (earlier_bytes
       > scaled_to_memory(messages_bytes_max, call.options.memory->limit()))
     show.count = 0;
-  const auto details = details_of_page(found, show.brief, true);
+  auto details = details_of_page(found, show.brief, true);
+  details.hidden_to = x.of.deleted_at;
   CO_TRY(streams, co_await prepare_messages(call, x.of.channel,
                                             recents_in(found, show), details));
   if (!x.changes.empty())

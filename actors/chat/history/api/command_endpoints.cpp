@@ -3,12 +3,14 @@
 #include "actors/chat/history/api/message_json.hpp"
 #include "actors/chat/history/api/synced_marks.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/history/command_bindings.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/node_api/access/read_access.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/dialects.hpp"
 #include "messages/tables/feature_rows.hpp"
 
 #include <algorithm>
@@ -41,6 +43,8 @@ struct missed_commands {
   /// If not empty, one-to-one chats are named after the peer of this user.
   std::string reader;
   id_form ids = id_form::number;
+  /// If false, the id of a channel does not end in the command suffix.
+  bool shows_suffix = true;
 
   /// What is beyond the bound is told next time.
   void add(const channel_key& channel, history&& from, std::size_t limit) {
@@ -152,23 +156,37 @@ waiting<errc> add_commands(http_call& call, const command_sync_request& by,
   co_return errc::none;
 }
 
+/// Returns the ranges of the commands that the user is bound to, and has not
+/// read.
+waiting<result<std::vector<history_range>>>
+read_unread_ranges(http_call& call, const std::string& uid,
+                   const std::vector<conversation_view>& page) {
+  CO_TRY(ends, co_await read_ends(call, page));
+  std::vector<history_range> res;
+  command_bindings bindings;
+  for (std::size_t i = 0; i < page.size(); ++i) {
+    if (ends[i].newest() <= page[i].read_to)
+      continue;
+    res.push_back({page[i].channel, page[i].read_to + 1, ends[i].last_seq});
+    bindings.push_back({uid, page[i].channel});
+  }
+  CO_TRY(co_await read_bindings(call, *call.options.config, bindings));
+  for (std::size_t i = 0; i < res.size(); ++i)
+    res[i].first = std::max(res[i].first, bindings[i].after_seq + 1);
+  std::erase_if(res, [](const auto& x) { return x.first > x.last; });
+  co_return res;
+}
+
 /// Adds the due commands of the channels of one page. Each range ends before
 /// the memberships are read, so it has no command from after a later removal.
 waiting<errc> add_unread(http_call& call, const command_sync_request& by,
                          const std::vector<conversation_view>& page,
                          missed_commands& to) {
-  auto ends = co_await read_ends(call, page);
-  if (!ends)
-    co_return ends.error();
-  std::vector<history_range> unread;
+  CO_TRY(unread, co_await read_unread_ranges(call, by.uid, page));
   std::vector<channel_key> channels;
-  for (std::size_t i = 0; i < page.size(); ++i) {
-    if ((*ends)[i].newest() <= page[i].read_to)
-      continue;
-    unread.push_back(
-      {page[i].channel, page[i].read_to + 1, (*ends)[i].last_seq});
-    channels.push_back(page[i].channel);
-  }
+  channels.reserve(unread.size());
+  for (const auto& x : unread)
+    channels.push_back(x.channel);
   const auto due = co_await read_due(call, by.uid, channels);
   if (!due)
     co_return due.error();
@@ -188,7 +206,10 @@ waiting<result<missed_commands>> read_missed(http_call& call,
   request.limit = call.page_rows(request.limit);
   missed_commands missed;
   missed.ids = call.ids();
-  if (call.shows_peer(false))
+  const auto& config = *call.options.config;
+  missed.shows_suffix = !has_rule(config, dialect_rule::commands_need_binding);
+  // Without the suffix, only the peer's id names the chat.
+  if (call.shows_peer(!missed.shows_suffix))
     missed.reader = request.uid;
   channel_key after;
   for (auto more = true; more && !missed.full(request.limit);) {
@@ -213,7 +234,10 @@ waiting<result<missed_commands>> read_missed(http_call& call,
 
 std::string missed_json(const missed_commands& missed) {
   return json_array(missed.found, [&missed](auto& x) {
-    return message_json(x.channel, x.message, {}, missed.reader, missed.ids);
+    auto named = x.channel;
+    if (!missed.shows_suffix)
+      named.id.resize(without_command_suffix(named.id).size());
+    return message_json(named, x.message, {}, missed.reader, missed.ids);
   });
 }
 

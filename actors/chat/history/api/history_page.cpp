@@ -114,8 +114,12 @@ std::optional<history_range> asked_range(const sync_request& request) {
 } // namespace
 
 sync_request parse_sync(json_fields& x) {
+  return parse_sync_for(x, x.user("login_uid"));
+}
+
+sync_request parse_sync_for(json_fields& x, std::string login_uid) {
   sync_request out;
-  out.login_uid = x.user("login_uid");
+  out.login_uid = std::move(login_uid);
   auto named = read_stored_channel(x);
   // The Flutter SDK asks for the newest page with -1.
   const auto start = x.number("start_message_seq", INT64_MIN, INT64_MAX);

@@ -42,6 +42,9 @@ struct sync_request {
 /// Shape: a limit beyond `limits::history_rows_max` becomes that.
 sync_request parse_sync(json_fields& x);
 
+/// The same for an object that does not name its reader.
+sync_request parse_sync_for(json_fields& x, std::string login_uid);
+
 /// Query of GET /channel/max_message_seq: the stored channel.
 result<channel_key, api_error> parse_max_seq(std::string_view query);
 

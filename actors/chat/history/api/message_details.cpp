@@ -3,13 +3,16 @@
 #include "actors/chat/conversations/api/short_recents.hpp"
 #include "actors/chat/groups/sanctions.hpp"
 #include "actors/chat/groups/social_reads.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/chat/polls/api/shown_polls.hpp"
 #include "actors/chat/reactions/api/shown_reactions.hpp"
 #include "actors/chat/streams/api/stream_calls.hpp"
+#include "actors/chat/threads/api/hidden_quotes.hpp"
 #include "actors/chat/threads/api/shown_presses.hpp"
 #include "actors/chat/threads/api/shown_threads.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "messages/basics/try.hpp"
+#include "messages/dialects.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -97,11 +100,26 @@ void add_expiry_times(const http_call& call,
                         json_object{}.number("expires_at_ms", end).end());
 }
 
+waiting<result<void>> hide_all_quotes(http_call& call,
+                                      const channel_key& channel,
+                                      std::span<stored_message> messages,
+                                      std::optional<message_seq> hidden_to) {
+  if (!hidden_to) {
+    CO_TRY(floor, co_await hidden_up_to(call, channel));
+    hidden_to = floor;
+  }
+  for (auto& x : messages)
+    hide_quotes(call, x, *hidden_to);
+  co_return result<void>{};
+}
+
 } // namespace
 
 waiting<result<shown_streams>>
 prepare_messages(http_call& call, const channel_key& channel,
                  std::span<stored_message> messages, wanted_details wanted) {
+  if (has_rule(*call.options.config, dialect_rule::history_has_floor))
+    CO_TRY(co_await hide_all_quotes(call, channel, messages, wanted.hidden_to));
   result<shown_streams> members = shown_streams{};
   if (wanted.streams)
     members = co_await read_streams(call, channel, messages, wanted.snapshots);

@@ -4,6 +4,7 @@
 #include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/http_call.hpp"
 
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -21,6 +22,9 @@ struct wanted_details {
   bool reactions = true;
   bool replies = true;
   bool hidden_senders = true;
+  /// The reader's floor, if the call has more than one channel. Otherwise
+  /// `hidden_up_to` gives it.
+  std::optional<message_seq> hidden_to = {};
   /// If false, the messages have no fields of streams.
   bool streams = true;
 };

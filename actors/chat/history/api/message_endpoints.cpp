@@ -1,3 +1,5 @@
+#include "actors/chat/history/api/message_endpoints.hpp"
+
 #include "actors/chat/history/api/history_page.hpp"
 #include "actors/chat/history/api/message_details.hpp"
 #include "actors/chat/history/api/send_actions.hpp"
@@ -6,6 +8,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/v3/history/read_checks.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/dialects.hpp"
 
@@ -80,17 +83,10 @@ std::string max_seq_json(const channel_view& x) {
   return json_object{}.number("message_seq", x.last_seq).end();
 }
 
-waiting<result<std::string>> sync_messages(http_call& call,
-                                           sync_request request) {
-  auto x = co_await read_page(call, std::move(request));
-  if (!x)
-    co_return x.error();
-  const auto is_large = is_large_for_user(call, x->found.messages);
-  std::function work{[page = *std::move(x)] {
-    return history_json(page.request, page.found, history_bytes_max,
-                        page.streams);
-  }};
-  co_return co_await render_by_size(call, is_large, std::move(work));
+json_response sync_checked(http_call& call, sync_request request) {
+  CO_TRY(check_as_v3(call, request));
+  CO_TRY(json, co_await sync_messages(call, std::move(request)));
+  co_return std::move(json);
 }
 
 json_response send_with_sender(http_call& call, send_request request) {
@@ -104,6 +100,19 @@ json_response send_with_sender(http_call& call, send_request request) {
 
 } // namespace
 
+waiting<result<std::string>> sync_messages(http_call& call,
+                                           sync_request request) {
+  auto x = co_await read_page(call, std::move(request));
+  if (!x)
+    co_return x.error();
+  const auto is_large = is_large_for_user(call, x->found.messages);
+  std::function work{[page = *std::move(x)] {
+    return history_json(page.request, page.found, history_bytes_max,
+                        page.streams);
+  }};
+  co_return co_await render_by_size(call, is_large, std::move(work));
+}
+
 std::span<const route> message_routes() {
   static constexpr user_field history_fields[]{
     {"channel_id"},         {"channel_type"},  {"start_message_seq"},
@@ -113,7 +122,7 @@ std::span<const route> message_routes() {
   static constexpr route rows[]{
     route::write("/message/send", steps<parse_send, send_with_sender>),
     route::write("/message/sendbatch", steps<parse_send_batch, send_to_each>),
-    route::read("/channel/messagesync", steps<parse_sync, sync_messages>)
+    route::read("/channel/messagesync", steps<parse_sync, sync_checked>)
       .with_epoch()
       .with_reader()
       .for_users(policy::action::watch, history_fields),

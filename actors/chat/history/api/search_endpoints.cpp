@@ -5,6 +5,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/v3/history/read_checks.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/basics/try.hpp"
 
@@ -64,9 +65,17 @@ waiting<result<std::string>> show_wanted(http_call& call,
   co_return co_await show_messages(call, wanted, std::move(found), Json);
 }
 
+json_response show_listed(http_call& call, wanted_messages wanted) {
+  CO_TRY(check_as_v3(call, wanted));
+  CO_TRY(json, co_await show_wanted<all_found_json>(call, std::move(wanted)));
+  co_return std::move(json);
+}
+
 waiting<result<std::string>> show_last(http_call& call,
                                        const wanted_messages& wanted) {
-  history_range newest{.channel = wanted.channel, .limit = 1};
+  CO_TRY(hidden, co_await hidden_up_to(call, wanted.channel));
+  history_range newest{
+    .channel = wanted.channel, .first = hidden + 1, .limit = 1};
   CO_TRY(found, co_await read_applied(call, std::move(newest)));
   co_return co_await show_messages(call, wanted, std::move(found.messages),
                                    one_found_json);
@@ -82,8 +91,7 @@ std::span<const route> search_routes() {
                                                       {"message_seqs", 100},
                                                       {"reactions_max"}};
   static constexpr route rows[]{
-    route::read("/messages",
-                steps<parse_wanted_messages, show_wanted<all_found_json>>)
+    route::read("/messages", steps<parse_wanted_messages, show_listed>)
       .with_epoch()
       .with_reader()
       .for_users(policy::action::watch, shown_messages_fields),

@@ -11,7 +11,8 @@
 /// Which messages of a channel a user does not get: those up to the user's
 /// deletion of the conversation and, with `client-api.history = since-join`,
 /// those from before the membership. The manager gets all, and these functions
-/// read nothing for it.
+/// read nothing for it. Only with `history_has_floor` do they treat a call of
+/// the manager for a user like that user's own call.
 namespace jindou::actors::http {
 
 /// False if the caller is a guest whose token does not name the channel.
@@ -40,12 +41,12 @@ hide_member_lines(http_call& call, const channel_key& channel,
 waiting<result<std::vector<stored_message>>>
 find_visible(http_call& call, const message_query& wanted);
 
-/// True if the caller sees no messages from before its join.
+/// True if the call's user sees no messages from before the join.
 bool reads_since_join(const http_call& call);
 
 /// Raises the `deleted_at` of each conversation to the position of the join. If
-/// the caller may not read a channel, it hides all messages of that channel.
-waiting<result<void>> hide_before_join(http_call& call,
+/// `uid` may not read a channel, it hides all messages of that channel.
+waiting<result<void>> hide_before_join(http_call& call, std::string uid,
                                        std::vector<conversation_view>& page);
 
 /// Returns the time before which the commands of a command channel are hidden,

@@ -38,7 +38,8 @@ prepared<command::pin_put> find_pinned(http_call& call, command::pin_put x) {
   CO_TRY(hidden, co_await hidden_up_to(call, x.channel));
   x.seq = found.front().seq;
   x.uid = acting_user(call);
-  x.hidden_to = hidden;
+  // The back end can unpin every message, so its pin replaces none.
+  x.hidden_to = call.caller.is_user() ? hidden : 0;
   if (call.caller.is_user() && !x.pinned)
     call.action = policy::action::unpin;
   co_return x;

@@ -1,6 +1,7 @@
 #include "actors/chat/groups/label_reads.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
 #include "actors/chat/search/api/user_search.hpp"
+#include "actors/chat/threads/api/hidden_quotes.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
@@ -52,7 +53,7 @@ waiting<result<void>> add_scopes(http_call& call, const std::string& uid,
   auto done
     = co_await keep_readable(call, uid, page, &conversation_view::channel);
   if (done)
-    done = co_await hide_before_join(call, page);
+    done = co_await hide_before_join(call, uid, page);
   if (!done)
     co_return done;
   for (auto& one : page)
@@ -114,8 +115,11 @@ public:
     auto found = co_await read_applied_all(call_, ranges);
     for (std::size_t i = 0; i < ranges.size(); ++i) {
       CO_TRY(found[i]);
-      for (const auto& x : found[i]->messages)
+      const auto& scope = search_->request.query.channels[hits[i].channel];
+      for (auto& x : found[i]->messages) {
+        hide_quotes(call_, x, scope.after);
         CO_TRY(co_await add_one(ranges[i].channel, x));
+      }
     }
     co_return result<void>{};
   }

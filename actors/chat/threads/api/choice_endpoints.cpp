@@ -1,4 +1,6 @@
 #include "actors/chat/history/api/message_json.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/threads/api/hidden_quotes.hpp"
 #include "actors/chat/threads/presses.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/request_fields.hpp"
@@ -61,6 +63,11 @@ json_response check_choice(http_call& call, choice_request request) {
     co_return not_accessible();
   request.press.since_join = is_since_join(*call.options.config);
   CO_TRY(found, co_await check_press(call, request.press));
+  CO_TRY(hidden, co_await hidden_up_to(call, request.press.channel));
+  if (found && found->card.seq <= hidden)
+    found.reset();
+  if (found)
+    hide_quotes(call, found->card, hidden);
   CO_TRY(epoch, co_await read_epoch(call));
   co_return choice_json(request, found.value_or(checked_press{}), epoch);
 }

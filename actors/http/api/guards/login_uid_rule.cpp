@@ -86,7 +86,8 @@ waiting<std::optional<api_error>> objection_to_reader(const route& row,
   if (row.users && policy::admits_watchers(row.users->action)
       && co_await need_watch_access(call, x.uid, x.channel))
     co_return std::nullopt;
-  call.errors = error_form::coded;
+  if (!has_rule(*call.options.config, dialect_rule::reads_have_v3_checks))
+    call.errors = error_form::coded;
   co_return not_accessible();
 }
 
@@ -117,6 +118,37 @@ std::string claimed_uid_of(const http_request& x) {
   return reader ? reader->uid : std::string{};
 }
 
+result<std::string> floored_reader(http_call& call) {
+  if (!has_rule(*call.options.config, dialect_rule::history_has_floor))
+    return std::string{};
+  if (!call.claimed_uid) {
+    const auto reader = claimed_reader_of(call.request);
+    if (!reader)
+      return errc::invalid_argument;
+    call.claimed_uid = reader->uid == well_known::system_uid ? "" : reader->uid;
+  }
+  return *call.claimed_uid;
+}
+
+waiting<result<bool>> is_system_reader(http_call& call, std::string uid) {
+  CO_TRY(account, co_await read_member_facts(call, system_accounts::kept_in(),
+                                             std::move(uid)));
+  co_return bool{account.allowed};
+}
+
+waiting<result<bool>> may_read_history(http_call& call, std::string uid,
+                                       channel_key channel) {
+  std::vector one{channel};
+  CO_TRY(allowed, co_await allowed_for_reader(call, uid, std::move(one)));
+  if (allowed.front())
+    co_return true;
+  const auto watches
+    = co_await need_watch_access(call, std::move(uid), std::move(channel));
+  if (!watches && watches.error() != errc::not_subscribed)
+    co_return watches.error();
+  co_return static_cast<bool>(watches);
+}
+
 waiting<result<std::vector<bool>>>
 allowed_for_reader(http_call& call, std::string uid,
                    std::vector<channel_key> all) {
@@ -135,9 +167,8 @@ allowed_for_reader(http_call& call, std::string uid,
                                  std::move(channels)));
   if (std::ranges::count(readable, false) == 0)
     co_return res;
-  CO_TRY(account,
-         co_await read_member_facts(call, system_accounts::kept_in(), uid));
-  for (std::size_t n = 0; n < asked.size() && !account.allowed; ++n) {
+  CO_TRY(reads_all, co_await is_system_reader(call, uid));
+  for (std::size_t n = 0; n < asked.size() && !reads_all; ++n) {
     if (readable[n])
       continue;
     CO_TRY(unused, co_await is_unused_in_v2(call, all[asked[n]]));

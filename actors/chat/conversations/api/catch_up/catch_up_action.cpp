@@ -210,7 +210,7 @@ waiting<result<rendered_rows>> rows_of(http_call& call,
   views.reserve(page.size());
   for (const auto& x : page)
     views.push_back(x.of);
-  CO_TRY(co_await hide_before_join(call, views));
+  CO_TRY(co_await hide_before_join(call, by.uid, views));
   CO_TRY(co_await skip_system_lines(call, by.uid, views));
   std::vector<shown_conversation> shown;
   for (std::size_t i = 0; i < page.size(); ++i)

@@ -97,7 +97,7 @@ waiting<result<void>> rank_some(http_call& call, const chat_page_request& by,
   CO_TRY(settings,
          co_await read_settings(call, by.rows.uid, std::move(channels)));
   auto visible = some;
-  CO_TRY(co_await hide_before_join(call, visible));
+  CO_TRY(co_await hide_before_join(call, by.rows.uid, visible));
   if (by.filter != chat_filter::all)
     CO_TRY(co_await skip_system_lines(call, by.rows.uid, visible));
   const keyed::settings_row none;

@@ -1,5 +1,6 @@
 #include "actors/chat/history/api/edits/edit_actions.hpp"
 #include "actors/chat/history/api/visible_history.hpp"
+#include "actors/chat/threads/api/hidden_quotes.hpp"
 #include "actors/http/api/content_epoch.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/node_api/reads.hpp"
@@ -85,6 +86,8 @@ json_response read_feed(http_call& call, feed_request request) {
   if (!hidden)
     co_return message_error_of(hidden.error());
   page->hidden_to = std::max(page->hidden_to, *hidden);
+  for (auto& x : page->changes)
+    hide_quotes(call, x.message, *hidden);
   co_return feed_json(request, *now, *page, end_of_lifetimes(call));
 }
 
@@ -101,6 +104,8 @@ json_response read_extras(http_call& call, extras_request request) {
       co_await need_watch_access(call, request.login_uid, request.channel));
   }
   CO_TRY(hidden, co_await hidden_up_to(call, request.channel));
+  for (auto& x : page.extras)
+    hide_quotes(call, x.message, hidden);
   co_return extras_json(page, hidden, end_of_lifetimes(call));
 }
 
