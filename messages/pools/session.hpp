@@ -39,7 +39,7 @@ struct session_identity {
   /// RECVs have no stream bits, and it gets EVENTs only after an opt-in.
   bool without_streams = false;
   /// Frames have the forms of WuKongIM v3. In the binary protocol, that changes
-  /// only the ids in a RECV and the text of a DISCONNECT.
+  /// only the ids in a RECV or a stream EVENT, and the text of a DISCONNECT.
   bool v3_forms = false;
   /// The client is a visitor who has logged in without a token.
   bool without_token = false;

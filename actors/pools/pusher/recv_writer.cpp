@@ -1,5 +1,6 @@
 #include "actors/pools/pusher/recv_writer.hpp"
 
+#include "actors/pools/pusher/event_forms.hpp"
 #include "actors/sessions/frame_encoder.hpp"
 #include "actors/sessions/recv_memory.hpp"
 #include "messages/basics/channel_id.hpp"
@@ -139,7 +140,7 @@ void recv_writer::fill(recv_block& x, std::string_view receiver,
     if (items[i].origin == 0 || items[i].origin != to.id())
       append(x, i, receiver, to.transport().websocket, who);
   if (content_->event)
-    append_event(x, to.transport().websocket, who);
+    append_event(x, receiver, to.transport().websocket, who);
   x.bytes = {};
   if (out_.empty())
     return;
@@ -186,15 +187,20 @@ void recv_writer::append(recv_block& x, std::size_t index,
                         !f.flags.no_persist, item.mark, f.message_seq});
 }
 
-void recv_writer::append_event(recv_block& x, bool websocket,
-                               const session_identity& who) {
+void recv_writer::append_event(recv_block& x, std::string_view receiver,
+                               bool websocket, const session_identity& who) {
   const auto& event = *content_->event;
+  const auto add = [&](const wire::event_frame& f) {
+    if (append_frame(who, websocket, f, out_) == errc::none)
+      x.frames.push_back({0, 0, out_.size(), false, nullptr});
+  };
+  if (event.parts)
+    return add(
+      stream_event_for(*content_, receiver, who.v3_forms, event_data_));
   for (std::string_view rest = event.json; !rest.empty();) {
     auto data = event.needs_opt_in ? rest.substr(0, rest.find('\n')) : rest;
     rest.remove_prefix(std::min(rest.size(), data.size() + 1));
-    wire::event_frame f{{}, event.id, event.type, event.timestamp, data};
-    if (append_frame(who, websocket, f, out_) == errc::none)
-      x.frames.push_back({0, 0, out_.size(), false, nullptr});
+    add({{}, event.id, event.type, event.timestamp, data});
   }
 }
 

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -90,7 +91,8 @@ private:
                                   const session_identity& who);
   void append(recv_block& x, std::size_t index, std::string_view receiver,
               bool websocket, const session_identity& who);
-  void append_event(recv_block& x, bool websocket, const session_identity& who);
+  void append_event(recv_block& x, std::string_view receiver, bool websocket,
+                    const session_identity& who);
 
   std::shared_ptr<const push_content> content_;
   std::vector<std::pair<dialect, recv_block>> shared_;
@@ -102,6 +104,7 @@ private:
   std::vector<const wire::session_keys*> grouped_;
   byte_vector out_;
   byte_vector payload_;
+  std::string event_data_;
   std::array<char, 32> msg_key_{};
 };
 

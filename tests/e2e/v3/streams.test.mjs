@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { Api, group, plain, words } from '../support/api.mjs';
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { JsonClient } from '../support/json_client.mjs';
 import { NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
 
@@ -46,6 +47,19 @@ test("the events of a client's message name it, and the peer of each reader", as
   const namesOf = (client) => dataOf(client).map((x) => [x.channel_id, x.message_id, x.message_seq]);
   assert.deepEqual(namesOf(ann), [['bot', String(ack.messageId), '1']]);
   assert.deepEqual(namesOf(bot), [['ann', String(ack.messageId), '1']]);
+});
+
+test('each member of a group gets the form of its address, also without those rules', async (t) => {
+  const own = await NodeProcess.startFor(t, '--auth.token-auth-on=false');
+  const at = await Api.of(own);
+  const all = [['ann', ''], ['ann', '/v3'], ['ben', '/v3'], ['ben', '']]
+    .map(([uid, path]) => new JsonClient(`ws://${own.ws}${path}`, uid, 't'));
+  t.after(() => all.forEach((x) => x.close()));
+  await Promise.all(all.map((x) => x.connect()));
+  const event = await at.stream(await newGroup('forms', at), 'forms');
+  await at.ok(...event('delta', words('one')));
+  await settle(own);
+  assert.deepEqual(all.map((x) => typeof dataOf(x)[0].message_id), ['number', 'string', 'string', 'number']);
 });
 
 test('an event that does not fit its message stores nothing', async () => {
