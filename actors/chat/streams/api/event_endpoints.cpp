@@ -1,4 +1,5 @@
 #include "actors/basics/steady_ms.hpp"
+#include "actors/chat/history/api/visible_history.hpp"
 #include "actors/chat/streams/api/event_owner.hpp"
 #include "actors/chat/streams/api/event_proposal.hpp"
 #include "actors/chat/streams/api/stream_json.hpp"
@@ -147,13 +148,17 @@ waiting<result<std::string>> sync_events(http_call& call,
                                          const event_sync_request& request) {
   CO_TRY(owner, co_await find_stream_owner(call, request.channel,
                                            request.client_msg_no));
-  if (owner.may_be_removed)
+  CO_TRY(hidden, co_await hidden_up_to(call, request.channel));
+  if (owner.may_be_removed || (hidden != 0 && owner.seq <= hidden))
     co_return event_sync_json(request, {});
   fetch_streams question{request.channel,
                          {request.client_msg_no},
                          {},
                          {owner.seq},
                          request.from_uid};
+  // The sender could select the streams of a hidden message with that number.
+  if (hidden != 0)
+    question.event_sender.reset();
   CO_TRY(found, co_await call.read(std::move(question)));
   co_return event_sync_json(request, std::move(found.front()));
 }
