@@ -44,7 +44,7 @@ struct login {
   std::shared_ptr<wire_format> format = nullptr;
 };
 
-/// One client of the IM protocol: logs in, sends, receives. Versions 1 to 5,
+/// One client of the IM protocol: logs in, sends, receives. Versions 1 to 6,
 /// with encryption whenever the server offers a key.
 class im_connection final : private stream::owner {
 public:

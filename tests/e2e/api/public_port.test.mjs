@@ -104,9 +104,18 @@ async function chatAt(t, node) {
   assert.deepEqual(warningsOf(node), []);
 }
 
+async function assertFormsOfV3(t, node) {
+  for (const path of ['/socket/v3', '/v3']) {
+    const client = new JsonClient(node.url.replace('http', 'ws') + path, 'cem', jwtOf(node, 'cem'));
+    t.after(() => client.close());
+    assert.equal((await client.connect()).server_version, 6, path);
+  }
+}
+
 test('clients need only the public URL', async (t) => {
   const node = await startPublic(t, (x) => `http://${x}`);
   await chatAt(t, node);
+  await assertFormsOfV3(t, node);
   const names = threadFiles([node], 'comm').map((x) => x.trim());
   for (const name of ['jindou-clients', 'jindou-files', 'jindou-gateway', 'jindou-http'])
     assert.ok(names.includes(name), name);
@@ -118,6 +127,7 @@ for (const prefix of ['/chat', '/client', '/files', '/demo'])
       const node = await startPublic(t, (x) => proxyTo(t, x, prefix, removes));
       await chatAt(t, node);
       assert.deepEqual(await addressesOf(node), ['203.0.113.7', '203.0.113.7']);
+      await assertFormsOfV3(t, node);
     });
 
 test('a browser loads the page and the element from below a path', async (t) => {

@@ -1,4 +1,5 @@
 // Runs WuKongIM's EasySDK for JavaScript, which uses JSON-RPC, against a node.
+// It connects to the path /v3, unless a test names another address.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { connect, createServer } from 'node:net';
@@ -22,7 +23,7 @@ before(async () => {
 after(() => node.discard());
 
 /** Returns an SDK that is not connected. Its `got` has a list for each event. */
-function sdkOf(t, uid, { token = `${uid}-token`, address = node.ws } = {}) {
+function sdkOf(t, uid, { token = `${uid}-token`, address = `${node.ws}/v3` } = {}) {
   const sdk = WKIM.init(`ws://${address}`, { uid, token }, { singleton: false });
   t.after(() => sdk.destroy());
   sdk.got = {};
@@ -42,7 +43,7 @@ async function loggedIn(...args) {
 }
 
 it('sends to a user and to a group, and acknowledges what it receives', async (t) => {
-  const ann = await loggedIn(t, 'ann'), ben = await loggedIn(t, 'ben');
+  const ann = await loggedIn(t, 'ann', { address: node.ws }), ben = await loggedIn(t, 'ben');
   const send = (id, type) => ann.send(id, type, text('你好 "<b>" 👍'), { clientMsgNo: id });
   for (const [i, [id, type, seenAs]] of [['ben', Person, 'ann'], ['club', Group, 'club']].entries()) {
     const ack = await send(id, type);
@@ -53,15 +54,24 @@ it('sends to a user and to a group, and acknowledges what it receives', async (t
   }
   await eventually(async () => await node.metric('jindou_recvacks_total') >= 2, 'the RECVACKs');
   // The SDK itself sends this only after 25 seconds.
-  await ann.sendRequest('ping', {});
+  await Promise.all([ann, ben].map((x) => x.sendRequest('ping', {})));
 });
 
 it('reports a wrong token, and a message that the node rejects', async (t) => {
-  const wrong = sdkOf(t, 'cem', { token: 'wrong' });
-  await eventually(() => wrong.connect().then(() => false, (x) => /reasonCode 2$/.test(x.message)), 'the rejection');
-  assert.deepEqual([wrong.got.connect, wrong.got.reconnecting], [[], []]);
+  for (const address of [node.ws, `${node.ws}/v3`]) {
+    const wrong = sdkOf(t, 'cem', { token: 'wrong', address });
+    await eventually(() => wrong.connect().then(() => false, (x) => x.code === 2), 'the rejection');
+    assert.deepEqual([wrong.got.connect, wrong.got.reconnecting], [[], []]);
+  }
   const cem = await loggedIn(t, 'cem');
+  await assert.rejects(cem.send('club', Group, text('hi')), { code: 3 });
+});
+
+it('receives, and gets a rejection as a result, at an address without /v3', async (t) => {
+  const cem = await loggedIn(t, 'cem', { address: node.ws }), dan = await loggedIn(t, 'dan');
   assert.equal((await cem.send('club', Group, text('hi'))).reasonCode, 3);
+  await dan.send('cem', Person, text('你好'));
+  assert.deepEqual((await eventually(() => cem.got.message[0], 'the message')).payload, text('你好'));
 });
 
 it('gets the events of a streamed message', async (t) => {
@@ -84,7 +94,7 @@ it('connects again after a broken connection, but not after a kick', async (t) =
   await new Promise((done) => { proxy.listen(0, '127.0.0.1', done); });
   const breakAll = () => sockets.splice(0).forEach((x) => x.destroy());
   t.after(() => proxy.close() && breakAll());
-  const eve = await loggedIn(t, 'eve', { address: `127.0.0.1:${proxy.address().port}` });
+  const eve = await loggedIn(t, 'eve', { address: `127.0.0.1:${proxy.address().port}/v3` });
   breakAll();
   await eventually(() => eve.got.connect[0], 'the next login');
   assert.equal((await eve.send('ann', Person, text('back'))).reasonCode, 1);
