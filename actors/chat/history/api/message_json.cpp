@@ -3,6 +3,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/chat/groups/notes_json.hpp"
+#include "messages/dialects.hpp"
 
 namespace jindou::actors::http {
 
@@ -124,12 +125,18 @@ std::string message_json(const channel_key& channel, const stored_message& x,
 }
 
 std::string notified_json(const channel_key& channel, const stored_message& x,
-                          press_verdict verdict) {
+                          press_verdict verdict, const option_values& options) {
   shown_streams more;
   if (verdict != press_verdict::no_card)
     more[x.seq]
       = json_object{}.text("press_verdict", name_of_verdict(verdict)).end();
-  return message_json(channel, x, more);
+  const auto from = has_rule(options, dialect_rule::system_sender_is_named)
+                      ? x.body.from_uid
+                      : shown_sender(x);
+  const auto id = has_rule(options, dialect_rule::webhook_has_stored_id)
+                    ? std::string_view{channel.id}
+                    : shown_channel_id(channel, from);
+  return message_object(x, {from, id, channel.type}, more);
 }
 
 std::string feed_row_json(const channel_key& named, const stored_message& x) {

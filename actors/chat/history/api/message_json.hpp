@@ -2,6 +2,7 @@
 
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/ids.hpp"
+#include "messages/options.hpp"
 #include "messages/pools/views.hpp"
 
 #include <map>
@@ -35,7 +36,7 @@ std::string message_json(const channel_key& channel, const stored_message& x,
 
 /// Writes a message for `msg.notify`, with the verdict if it is a press.
 std::string notified_json(const channel_key& channel, const stored_message& x,
-                          press_verdict verdict);
+                          press_verdict verdict, const option_values& options);
 
 /// Writes a row of the update feed. It has the channel as given, and the id and
 /// the sequence number as strings.

@@ -21,7 +21,7 @@ namespace jindou::actors::webhooks {
 
 namespace {
 
-/// Names the sender and the channel in the same way as `msg.notify`.
+/// Names the sender and the channel as `msg.notify` does by default.
 void name_changed_message(http::json_object& out, const channel_key& channel,
                           const stored_message& x) {
   auto from = http::shown_sender(x);

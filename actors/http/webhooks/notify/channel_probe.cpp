@@ -104,7 +104,9 @@ void channel_probe::send(const logged_message& x) {
   };
   busy_ = true;
   services_.post(
-    which_, '[' + http::notified_json(x.channel, x.stored, x.verdict) + ']',
+    which_,
+    '[' + http::notified_json(x.channel, x.stored, x.verdict, *services_.config)
+      + ']',
     std::move(done));
 }
 

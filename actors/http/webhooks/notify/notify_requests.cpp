@@ -97,8 +97,9 @@ void notify_feed::send() {
                  : std::min(page_->request_size, page_->current_count());
   page_->current_to.clear();
   auto body = http::json_array(
-    std::span{page_->unsent}.first(count), [](const logged_message& x) {
-      return http::notified_json(x.channel, x.stored, x.verdict);
+    std::span{page_->unsent}.first(count), [this](const logged_message& x) {
+      return http::notified_json(x.channel, x.stored, x.verdict,
+                                 *services_.config);
     });
   if (page_->read_for == purpose::retry && !slow_retry_) {
     const auto& blocked = held_of(page_->unsent.front())->blocked;

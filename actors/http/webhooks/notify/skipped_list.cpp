@@ -230,9 +230,11 @@ skipped_list::resend(const skipped_message& x) {
   if (!verdict)
     co_return entry_outcome{"unreadable"};
   const auto posted = call.expect<response>();
-  services_.post(which,
-                 '[' + http::notified_json(x.channel, message, *verdict) + ']',
-                 posted.receiver());
+  services_.post(
+    which,
+    '[' + http::notified_json(x.channel, message, *verdict, *services_.config)
+      + ']',
+    posted.receiver());
   const auto answer = co_await posted.one();
   if (answer->taken()) {
     services_.stats->add(counter::webhook_reports);
