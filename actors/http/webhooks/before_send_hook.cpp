@@ -4,6 +4,7 @@
 #include "actors/http/webhooks/veto_judge.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
+#include "messages/wire/reason.hpp"
 
 #include <chrono>
 #include <map>
@@ -116,6 +117,10 @@ private:
   void on_response(std::size_t i, const response& x) {
     const std::lock_guard guard{mx_};
     verdicts_[i] = std::move(services_->judge.verdicts_of(x, 1).front());
+    // With this reason, `/message/send` reports no failure of the node.
+    if (const auto e = verdicts_[i].error;
+        e == errc::unavailable || e == errc::too_large)
+      verdicts_[i].reason = std::to_underlying(wire::reason::system_error);
     const auto sent = messages_[i].payload->size();
     if (const auto& other = verdicts_[i].payload; other && other->size() > sent)
       growth_ += other->size() - sent;
