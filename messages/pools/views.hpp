@@ -120,6 +120,8 @@ struct person_view {
   bool allows_some = false;
   /// The sender's role, if the channel is a group.
   keyed::member_role role = keyed::member_role::member;
+  /// The channel has `command::channel_flags::allow_stranger`.
+  bool allows_strangers = false;
 };
 
 /// One stored message; views point into `record`.

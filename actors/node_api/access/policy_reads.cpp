@@ -47,6 +47,8 @@ waiting<errc> read_chat_facts(node_call& call, std::span<access_case> all,
     if ((needs[i] & fact::peer) != 0) {
       const auto& lists = *next++;
       to.peer = {lists.denied, lists.allowed, lists.allows_some};
+      to.peer.allows_strangers
+        = (lists.flags & command::channel_flags::allow_stranger) != 0;
     }
     if ((needs[i] & fact::accounts) != 0) {
       to.is_system = is_system_account(uid, found.back());

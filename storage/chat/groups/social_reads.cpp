@@ -67,6 +67,8 @@ result<person_view> lists_and_role(state& in, const channel_row& of,
   TRY(allowed);
   person_view res{*denied, *allowed,
                   of.counts[static_cast<std::size_t>(list::allow)] != 0};
+  res.allows_strangers
+    = (of.flags & command::channel_flags::allow_stranger) != 0;
   if (of.key.type != channel_type::group)
     return res;
   TRY(role, in.rows().find<keyed::role_row>(of.key, uid));
