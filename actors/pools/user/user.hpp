@@ -65,7 +65,6 @@ public:
   static step decrypt(sending& x);
   static step check_limits(sending& x);
   static step ask_back_end(sending& x);
-  static step ask_before_send(sending& x);
   static step submit(sending& x);
 
 private:
@@ -88,7 +87,6 @@ private:
   void collect_sends(pace pace);
   void run_login();
   void run_sending();
-  step await_verdicts(sending& x, const veto_fun& ask);
   void close_session(const user_delivery& from);
   void write_token(const user_delivery_ptr& from, const set_token& x);
   void recv_acks(const user_delivery& from, const wire::recvack_frame* first);

@@ -50,7 +50,7 @@ void user_services::build_send_chain() {
   if (veto)
     chain->add("webhook", &user_state::ask_back_end);
   if (before_send)
-    chain->add("before_send", &user_state::ask_before_send);
+    chain->add("before_send", &user_state::ask_back_end);
   chain->add("submit", &user_state::submit);
   on_send = std::move(chain);
 }

@@ -79,18 +79,12 @@ void own_payloads(sending& x) {
   x.plain = std::move(block);
 }
 
-step user_state::ask_back_end(sending& x) {
-  return x.self->await_verdicts(x, x.self->services_->veto);
-}
-
-step user_state::ask_before_send(sending& x) {
-  return x.self->await_verdicts(x, x.self->services_->before_send);
-}
-
 /// Asks the back end whether the messages in `x` may be sent. The later events
 /// of the user's clients wait in the queue until the back end responds, as they
-/// do while the user's data is loaded.
-step user_state::await_verdicts(sending& x, const veto_fun& ask) {
+/// do while the user's data is loaded. The chain has this handler once for each
+/// form of the veto that is on.
+step user_state::ask_back_end(sending& x) {
+  auto& self = *x.self;
   if (x.verdicts && x.verdicts_at == x.at) {
     // The back end may have banned the user in the meantime. If the check has
     // to fetch the user's flags, it sets `asked` and this handler runs again.
@@ -98,7 +92,7 @@ step user_state::await_verdicts(sending& x, const veto_fun& ask) {
       check_limits(x);
     return check_send_ban(x);
   }
-  auto questions = questions_of(x, uid_);
+  auto questions = questions_of(x, self.uid_);
   // If the back end is slow, the delays add up for the messages in the queue. A
   // message that has waited too long is rejected without asking. Accepting it
   // would let a high-rate sender bypass the back end's check.
@@ -107,11 +101,14 @@ step user_state::await_verdicts(sending& x, const veto_fun& ask) {
     pass_verdicts(x, {});
     return step::next();
   }
+  const auto& services = *self.services_;
+  const auto& ask
+    = services.veto && !x.verdicts ? services.veto : services.before_send;
   x.asked = false;
   x.verdicts = std::make_shared<veto_verdicts>();
   x.verdicts_at = x.at;
-  awaited_ = ++last_request_;
-  auto resume = [me = user_actor{self_}, request = awaited_,
+  self.awaited_ = ++self.last_request_;
+  auto resume = [me = user_actor{self.self_}, request = self.awaited_,
                  to = x.verdicts](result<veto_verdicts> got) {
     if (got)
       *to = *std::move(got);
