@@ -60,6 +60,25 @@ TEST_F(connection_pool_test, shares_its_connections_by_origin) {
   EXPECT_EQ(responses.size(), 3U);
 }
 
+TEST_F(connection_pool_test,
+       lets_a_request_start_its_time_with_its_connection) {
+  ask(a, 5'000);
+  ask(a, 5'000);
+  for (auto i = 0; i < 2; ++i) {
+    const auto what = std::make_shared<http_request>(
+      http_request{.to = a, .deadline_ms = 1'000});
+    pool.add({what, [this](response x) { responses.push_back(std::move(x)); },
+              [what] { what->deadline_ms = 2'000; }});
+  }
+  answer(0, 200);
+  pool.step(1'500);
+  ASSERT_EQ(responses.size(), 2U);
+  EXPECT_TRUE(responses.back().found_no_connection);
+  pool.step(2'000);
+  ASSERT_EQ(responses.size(), 3U);
+  EXPECT_TRUE(responses.back().timed_out);
+}
+
 TEST_F(connection_pool_test, closes_a_retired_connection_after_its_request) {
   ask(a);
   ask(a);

@@ -83,6 +83,13 @@ TEST_F(user_veto_test, marks_a_replacement_with_the_sent_checksum) {
   EXPECT_EQ(item.sent_checksum, command::payload_checksum("sent"));
 }
 
+TEST_F(user_veto_test, made_one_large_batch_of_large_replacements) {
+  deliver("u", line, {plain_send("a", "1", 1), plain_send("a", "2", 2)});
+  settle();
+  judge(veto_verdicts(2, {errc::none, 0, std::string(200'000, 'x')}));
+  EXPECT_EQ(submitted_to.size(), 2U);
+}
+
 TEST_F(user_veto_test, made_api_calls_wait_for_the_back_end) {
   deliver("u", line, {plain_send("a", "1", 1)});
   settle();
