@@ -30,6 +30,7 @@
 #include "messages/chat/reports/report_commands.hpp"
 #include "messages/chat/streams/stream_commands.hpp"
 #include "messages/chat/threads/quote_commands.hpp"
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/chat/users/privacy_commands.hpp"
 #include "messages/chat/users/profile_commands.hpp"
 #include "messages/chat/users/user_commands.hpp"
@@ -73,7 +74,8 @@ struct any
         group_put, announcements_put, finality_put, flags_put, quote_put,
         quote_drop, import_extend, invite_put, invite_drop, invite_join,
         join_request_put, join_request_end, vote_put, poll_close, bar_put,
-        sanctions_keep, activation_put> {
+        sanctions_keep, activation_put,
+        device_token_put, devices_log_out> {
   using variant::variant;
 
   any() = default;

@@ -42,6 +42,7 @@
 #include "messages/chat/threads/quote_tables.hpp"
 #include "messages/chat/threads/thread_tables.hpp"
 #include "messages/chat/users/back_end_extra_row.hpp"
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/chat/users/privacy_tables.hpp"
 #include "messages/chat/users/profile_row.hpp"
 #include "messages/tables/declaration.hpp"
@@ -99,7 +100,8 @@ using feature_tables = table_list<
   emoji_rank_row, barred_row, watcher_chat_row, back_end_bar_row,
   back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
   invite_bans_row, answer_row, answer_list_row, stream_start_row,
-  activation_row, activation_order_row, command_binding_row, event_ids_row>;
+  activation_row, activation_order_row, command_binding_row, event_ids_row,
+  device_token_row, revoked_device_row, push_device_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

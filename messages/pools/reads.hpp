@@ -25,6 +25,8 @@ struct fetch_user {
   bool with_tokens = false;
   /// Asks for `user_view::revoked_s` and the last claims, which a JWT needs.
   bool with_revocation = false;
+  /// The device of a login, for `user_view::is_revoked_device`.
+  std::string device_id = {};
 };
 using fetch_user_ptr = std::shared_ptr<fetch_user>;
 

@@ -3,6 +3,7 @@
 #include "messages/basics/hash.hpp"
 #include "messages/basics/ids.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/limits.hpp"
 #include "messages/log/commands/command_parts.hpp"
 #include "messages/tables/channel_rows.hpp"
@@ -46,6 +47,11 @@ struct user_view {
   bool never_seen = false;
   /// The name of the profile is still `claimed_name`.
   bool shows_claimed_name = false;
+  /// Those of the asked flag, or of all flags with `fetch_user::with_tokens`.
+  /// The next two fields have the same flags.
+  std::vector<keyed::device_token_row> device_tokens = {};
+  bool has_revoked_devices = false;
+  bool is_revoked_device = false;
 };
 
 /// A channel as its actor needs it.

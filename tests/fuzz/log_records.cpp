@@ -86,6 +86,8 @@ std::vector<command::any> some_commands() {
     c::report_erase{"r1", "u2"},
     c::removal_keep{made, "u2", 9},
     c::sanctions_keep{made, "u2", 9},
+    c::device_token_put{"u1", 1, "d", {}, std::string(token_hash_bytes, 'a')},
+    c::devices_log_out{"u1", 1, true, "d", 12, "text"},
     c::bar_put{made, "u1", "u11", true},
     c::report_close{"r1", 4, "note"},
     c::report_expire{"r1", UINT64_MAX},

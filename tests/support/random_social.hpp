@@ -70,7 +70,14 @@ inline command::any random_report_command(random_commands& from,
 inline command::any random_push_command(random_commands& from,
                                         const std::string& uid) {
   const auto id = std::to_string(from.below(12));
-  switch (from.below(4)) {
+  const auto flag = static_cast<std::uint8_t>(from.below(2));
+  switch (from.below(6)) {
+  case 4:
+    return command::device_token_put{
+      uid, flag, id, {}, std::string(token_hash_bytes, 'a')};
+  case 5:
+    return command::devices_log_out{uid, flag, from.below(2) == 0,
+                                    from.below(4) == 0 ? "" : id};
   case 0:
     return command::push_claim{{id, uid, from.below(3)}};
   case 1:

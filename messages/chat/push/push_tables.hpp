@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "messages/tables/declaration.hpp"
 
@@ -143,6 +144,28 @@ struct push_options_row {
       x.options.topic);
     f({"page", content::user_text, 0, push_options::page_bytes_max},
       x.options.page);
+  }
+};
+
+/// The device of the registration with the same key, if it is known. Each rule
+/// that writes or deletes the registration deletes this row.
+struct push_device_row {
+  std::string uid;
+  std::string id = {};
+  std::string device_id = {};
+
+  static constexpr declaration declared{
+    .id = feature_table(114),
+    .name = "push_device",
+    .key_columns = 2,
+    .owned_by = owner::user,
+    .level = eleventh_feature_level,
+  };
+
+  static constexpr void columns(auto& x, auto&& f) {
+    f({"uid", content::uid}, x.uid);
+    f({"registration_id", content::plain, 0, push_id_bytes}, x.id);
+    f({"device_id", content::plain, 0, device_id_bytes_max}, x.device_id);
   }
 };
 

@@ -113,6 +113,14 @@ public:
     note(token_replaced, user(x.uid));
   }
 
+  void on(const command::device_token_put& x) {
+    note(token_replaced, user(x.uid));
+  }
+
+  void on(const command::devices_log_out& x) {
+    note(token_replaced, user(x.uid));
+  }
+
   void on(const command::invite_drop& x) {
     note(link_revoked, x.channel);
   }

@@ -38,10 +38,14 @@ result<void> push_rules::on(const command::push_options_put& x) {
   return replace_options(options);
 }
 
-/// Options that all have their defaults need no row.
+/// Options that all have their defaults need no row. The device is unknown
+/// until the next command names it.
 result<void> push_rules::replace_options(const keyed::push_options_row& x) {
   if (state_.mark().feature_level < fifth_feature_level)
     return {};
+  TRY(has_device, state_.rows().has<keyed::push_device_row>(x.uid, x.id));
+  if (has_device)
+    state_.rows().drop<keyed::push_device_row>(x.uid, x.id);
   TRY(old, state_.rows().find<keyed::push_options_row>(x.uid, x.id));
   const auto before = old.value_or(keyed::push_options_row{}).options;
   if (!before.page.empty() && before.page != x.options.page)

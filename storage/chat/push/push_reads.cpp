@@ -95,9 +95,10 @@ result<bool> is_erased_receiver(state& of, const std::string& uid) {
     return false;
   TRY(is_used, of.rows().has<keyed::last_seen_row>(uid));
   TRY(devices, of.rows().list(rows_with<device_row>(uid)));
-  return !is_used && std::ranges::all_of(devices, [](const device_row& x) {
-    return x.token.empty();
-  });
+  TRY(has_own, of.rows().has<keyed::device_token_row>(uid));
+  return !is_used && !has_own
+         && std::ranges::all_of(
+           devices, [](const device_row& x) { return x.token.empty(); });
 }
 
 } // namespace jindou::storage

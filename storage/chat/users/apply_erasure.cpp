@@ -1,4 +1,5 @@
 #include "messages/basics/try.hpp"
+#include "storage/chat/users/device_token_rules.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 #include "storage/state/rules/applying.hpp"
 
@@ -32,6 +33,7 @@ result<void> applying::on(const command::user_drop& x) {
   res_.changed = 1;
   user_changed(x.uid);
   state_.rows().drop<device_row>(x.uid);
+  drop_device_tokens(state_, x.uid);
   state_.rows().drop<user_row>(x.uid);
   return {};
 }

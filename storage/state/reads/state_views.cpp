@@ -12,6 +12,7 @@
 #include "storage/chat/imports/imported_reads.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
 #include "storage/chat/threads/thread_reads.hpp"
+#include "storage/chat/users/device_token_rules.hpp"
 #include "storage/state/formats/expired_seqs.hpp"
 
 #include <algorithm>
@@ -167,6 +168,7 @@ result<user_view> view_of(const fetch_user& what, replica_store& mine) {
         = user_view::device{device->level, std::move(device->token)};
   }
   TRY(add_jwt_facts(what, mine, res));
+  TRY(add_device_tokens(what, mine, res));
   if (!what.with_tokens || !res.exists)
     return res;
   TRY(devices, mine.rows().list(rows_with<device_row>(what.uid)));

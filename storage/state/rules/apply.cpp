@@ -28,6 +28,7 @@
 #include "storage/chat/reminders/apply_reminders.hpp"
 #include "storage/chat/reports/apply_reports.hpp"
 #include "storage/chat/threads/quote_rules.hpp"
+#include "storage/chat/users/device_token_rules.hpp"
 #include "storage/state/formats/deletion_mark.hpp"
 #include "storage/state/reads/table_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
@@ -115,7 +116,7 @@ using plain_rules
 /// The rules that also change records and lists through `applying`.
 using list_rules
   = rule_list<observer_rules, group_erasure_rules, group_put_rules, notes_rules,
-              join_rules, social_rules>;
+              join_rules, social_rules, device_token_rules>;
 
 } // namespace
 

@@ -34,6 +34,7 @@ public:
   }
 
 private:
+  friend class device_token_rules;
   friend class group_erasure_rules;
   friend class group_put_rules;
   friend class join_rules;

@@ -165,6 +165,10 @@ std::vector<golden> goldens() {
     {join_request_end{g1, "u", "v", true}, "01020200673101007501007601"},
     {bar_put{g1, "u", "v", true}, "01020200673101007501007601"},
     {sanctions_keep{g1, "u", 3}, "0102020067310100750300000000000000"},
+    {device_token_put{"u", 2, "d", device_level::master, "h"},
+     "010100750201006401010068"},
+    {devices_log_out{"u", 2, true, "d", 12, "r"},
+     "0101007502010100640c010072"},
     {quote_put{g1, 1, 2, 3},
      "010202006731010000000000000002000000000000000300000000000000"},
     {quote_drop{g1, 1, 2, 3, 4, 5, {std::byte{7}}},
@@ -280,7 +284,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
             command::conversations_drop::declared.code);
   EXPECT_EQ(command::op_of(command::event_put{}),
             command::event_put::declared.code);
-  EXPECT_EQ(command::op_count, 92U);
+  EXPECT_EQ(command::op_count, 95U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {

@@ -106,6 +106,8 @@ protected:
         join_request_row{group, "fay"}, own_move_row{group, "ben"},
         slow_mode_row{group, 5}, command_binding_row{"ben", group, 1});
     source.run(source.make(command::activation_put{"ben", group}));
+    put(device_token_row{"ben", 1, "d"}, revoked_device_row{"ben", 1, "e"},
+        push_device_row{"ben", "id", "d"});
   }
 
   void put(const auto&... rows) {

@@ -88,7 +88,11 @@ TEST_F(later_changes_test, lists_each_loss_of_a_right_without_secrets) {
     {group_remove{team, "ben", {"ben"}}, "user ben left channel 2/team"},
     {members_clear{team}, "changed the members of channel 2/team"},
     {device_put{.uid = "ann", .token = "secret"},
-     "replaced or revoked the stored token of user ann"}};
+     "replaced or revoked the stored token of user ann"},
+    {device_token_put{"oli", 1, "d"},
+     "replaced or revoked the stored token of user oli"},
+    {devices_log_out{"pia", 1, false, "d"},
+     "replaced or revoked the stored token of user pia"}};
   std::vector<std::string> wanted;
   for (const auto& [x, text] : cases) {
     add(x);
