@@ -173,8 +173,11 @@ bool io_loop::adopt(descriptor socket, const asio::ip::tcp::endpoint& peer,
     return false;
   }
   stats().add(counter::connections_accepted);
-  auto id
-    = connection_id_of(options().node, options().boot, ++state_->accepted);
+  // The nodes count from far apart, so that a `session_id` names one session of
+  // a user in the whole cluster, although it lacks the bits of the node.
+  const auto first = (std::uint64_t{options().node} - 1) << 26;
+  auto id = connection_id_of(options().node, options().boot,
+                             first + ++state_->accepted);
   auto x = std::make_shared<client_session>(shared_from_this(), id,
                                             std::move(socket), peer, kind);
   poller_.post([this, x, rest = std::move(upgraded)] {

@@ -104,11 +104,20 @@ void session_port::begin_end(bool serve_on, bool drop_waiting) {
     outbox_.drop_waiting();
 }
 
-void session_port::record_end(std::string_view cause) {
+void session_port::record_end(std::string_view cause, wire::reason why,
+                              std::string_view text) {
   const std::lock_guard guard{mx_}; // Orders it with the event of `establish`.
-  if (!std::exchange(end_recorded_, true) && has_identity_)
+  if (end_)
+    return;
+  end_ = std::make_unique<session_end>(cause, why, std::string{text});
+  if (has_identity_)
     loop_->options().user_events->record(
       session_event(*this, history_kind::disconnect, cause));
+}
+
+session_end session_port::ending() const {
+  const std::lock_guard guard{mx_};
+  return end_ ? *end_ : session_end{};
 }
 
 void session_port::note_violation(std::string_view what) {

@@ -107,7 +107,7 @@ void session_port::establish(session_identity who) {
     return;
   identity_ = std::make_shared<const session_identity>(std::move(who));
   has_identity_.store(true, std::memory_order_release);
-  if (!end_recorded_)
+  if (!end_)
     loop_->options().user_events->record(
       session_event(*this, history_kind::login));
 }
@@ -172,7 +172,7 @@ std::string session_port::take_request(std::uint32_t number) {
 
 void session_port::close(wire::reason why, std::string_view text,
                          std::chrono::milliseconds linger) {
-  record_end(cause_of_close(why, text, linger));
+  record_end(cause_of_close(why, text, linger), why, text);
   shared_bytes frame;
   if (auto who = identity(); who && why != wire::reason::unknown) {
     wire::disconnect_frame f;

@@ -66,6 +66,7 @@ public:
   }
 
   session_load load() const override;
+  session_end ending() const override;
 
   /// Notifies the user actor that the connection is closed.
   void report_closed();
@@ -136,7 +137,9 @@ protected:
 
   /// Records in the user history why the connection ends. Only the first call
   /// counts. `cause` must be static. Any thread may call it.
-  void record_end(std::string_view cause);
+  void record_end(std::string_view cause,
+                  wire::reason why = wire::reason::unknown,
+                  std::string_view text = {});
 
   /// Counts and logs a protocol error, unless `what` is empty.
   void note_violation(std::string_view what);
@@ -190,7 +193,7 @@ private:
   // True if the final frames, such as a DISCONNECT, are queued. The client can
   // still be served until the grace period before the close (`linger`) ends.
   bool queued_last_ = false;
-  bool end_recorded_ = false;
+  std::unique_ptr<const session_end> end_; // Null before `record_end`.
 };
 
 } // namespace jindou::actors

@@ -15,6 +15,7 @@ constexpr std::string_view other_device_in_v3 = "presence_conflict";
 /// These go with `reason::unknown`, for which the client gets no DISCONNECT.
 constexpr std::string_view jwt_revoked = "jwt_revoked";
 constexpr std::string_view node_isolated = "node_isolated";
+constexpr std::string_view node_stopping = "node_stopping";
 constexpr std::string_view push_lost = "push_lost";
 
 } // namespace jindou::actors::close_texts

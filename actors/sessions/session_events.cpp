@@ -98,7 +98,10 @@ std::string_view cause_of_jwt(jwt::rejection why) {
 std::string_view cause_of_token(const user_view& user, std::string_view token) {
   if (token.empty())
     return "no_token";
-  if (!user.tokens.empty()) // A visitor may use the token of any device.
+  if (user.is_revoked_device)
+    return "logged_out";
+  // A visitor may use the shared token of any flag.
+  if (!user.tokens.empty() || !user.device_tokens.empty())
     return "wrong_token";
   if (!user.asked_device)
     return user.exists ? "wrong_device_flag" : "unknown_user";
@@ -116,7 +119,7 @@ std::string_view cause_of_close(wire::reason why, std::string_view text,
   if (why != wire::reason::unknown)
     return "kicked";
   for (const auto x : {close_texts::node_isolated, close_texts::push_lost,
-                       close_texts::jwt_revoked})
+                       close_texts::jwt_revoked, close_texts::node_stopping})
     if (text == x)
       return x;
   // Only `kick_for_login` has a delay without a DISCONNECT.

@@ -1,5 +1,6 @@
 // Stops the parts of a node, in the reverse order of their start.
 
+#include "actors/sessions/close_texts.hpp"
 #include "apps/node/node_impl.hpp"
 #include "apps/node/wiring/background_tasks.hpp"
 
@@ -105,7 +106,8 @@ void node::impl::stop_serving(std::chrono::steady_clock::time_point deadline) {
   progress->wait_for("the connections of clients to close");
   // After the waves, each session closes itself behind its last response.
   if (!in_waves || !quiet)
-    gateway_->close_all(wire::reason::unknown, {}, 0ms);
+    gateway_->close_all(wire::reason::unknown,
+                        actors::close_texts::node_stopping, 0ms);
   gateway_->join(2s);
 }
 

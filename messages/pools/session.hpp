@@ -157,6 +157,15 @@ struct session_load {
   std::uint64_t outbox_passed = 0;
 };
 
+/// Why a session has ended.
+struct session_end {
+  /// Its name in the user history. It is static.
+  std::string_view cause = {};
+  /// The code and the text of the DISCONNECT, if there was one.
+  wire::reason why = wire::reason::unknown;
+  std::string text = {};
+};
+
 /// The memory that the last event of a session has used. Each address follows
 /// from another one, so the next event would wait for one cache miss after the
 /// other. With this, it loads them together. Nothing is read through these
@@ -264,6 +273,11 @@ public:
   /// Units: seconds.
   virtual std::uint32_t silent_s() const {
     return 0;
+  }
+
+  /// Returns the first cause for which the connection was closed.
+  virtual session_end ending() const {
+    return {};
   }
 
   virtual session_load load() const {

@@ -48,6 +48,8 @@ struct set_token {
   /// A value says that the record is written.
   reply_ptr<void> answer;
   write_deadline deadline = no_write_deadline;
+  /// If it is not empty, this is a device token, and that device stays online.
+  std::string device_id = {};
 };
 
 /// Ends the sessions that are there, whether or not a device record belongs to
@@ -59,6 +61,10 @@ struct end_sessions {
   wire::reason why = wire::reason::connect_kick;
   /// A value says that they have been told.
   reply_ptr<void> answer;
+  /// The text of the DISCONNECT.
+  std::string text = {};
+  /// If it is not empty, only this device's sessions on this node end.
+  std::string device_id = {};
 };
 
 /// Counts an edit like a SEND toward the rate limits of the user and of the

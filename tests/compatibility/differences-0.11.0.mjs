@@ -18,6 +18,14 @@ export const everywhere = [{
     'tests/e2e/storage/golden_data.test.mjs'],
   ['{ readCommunity }', '{ readCommunity, withoutOpenCounts }', 'tests/e2e/storage/golden_data.test.mjs']],
   copy: ['tests/e2e/support/golden_community.mjs'],
+}, {
+  reason: 'Each row of /user/onlinestatus also has device_id and session_id.',
+  replace: [
+    ["['o1', 'o2', 'o1'])).body;", "['o1', 'o2', 'o1'])).body.map(({ uid, device_flag, online }) => ({ uid, device_flag, online }));",
+      'tests/e2e/api/http.test.mjs'],
+    ["await api.ok('/user/onlinestatus', ['ann', 'ben']),",
+      "(await api.ok('/user/onlinestatus', ['ann', 'ben'])).map(({ uid, device_flag, online }) => ({ uid, device_flag, online })),",
+      'tests/e2e/api/tangsengdaodao.test.mjs']],
 }];
 
 const startsOlderStore = (file, test) => ({

@@ -29,6 +29,8 @@ struct user_caller {
   std::int64_t jwt_issued_s = 0;
   /// The groups that a guest may watch.
   std::vector<std::string> guest_of = {};
+  /// It is empty unless the call has a device token.
+  std::string device_id = {};
 };
 
 /// Who makes a call. There is no default, so a call cannot get the rights of

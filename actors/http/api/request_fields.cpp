@@ -3,6 +3,7 @@
 #include "actors/http/server/query.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/chat/groups/labels.hpp"
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/limits.hpp"
 #include "messages/policy/guests.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -213,6 +214,13 @@ std::optional<std::uint64_t> decimal_in(std::string_view text) {
   if (text.size() > 1 && text.front() == '0')
     return std::nullopt;
   return parse_number<std::uint64_t>(text);
+}
+
+std::string read_device_id(json_fields& x) {
+  auto res = x.text("device_id", device_id_bytes_max);
+  x.refuse_if(!res.empty() && (is_blank(res) || !is_storable(res)),
+              "device_id must not be blank or contain NUL");
+  return res;
 }
 
 std::string parse_uid(json_fields& x) {

@@ -105,6 +105,9 @@ std::optional<std::uint64_t> decimal_in(std::string_view text);
 /// Reads the user `uid`, which must not be blank.
 std::string parse_uid(json_fields& x);
 
+/// Reads the field `device_id`. An empty text counts as absent.
+std::string read_device_id(json_fields& x);
+
 /// Parses a body that is a JSON array of uids.
 std::vector<std::string> parse_names(json_fields& x);
 

@@ -9,6 +9,7 @@
 #include "actors/sessions/presence/kick_rules.hpp"
 #include "actors/sessions/presence/member_sessions.hpp"
 #include "actors/sessions/session_table.hpp"
+#include "actors/sessions/stored_token.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/catalog/command.hpp"
 #include "messages/dialects.hpp"
@@ -156,7 +157,8 @@ void user_state::on_applied(const applied_ptr& x) {
     verdict = x->results.front().error;
   if (verdict == errc::none && token.order->level == device_level::master
       && !token.order->token.empty())
-    sessions_.end(kick_for_token(uid_, token.order->device_flag));
+    sessions_.end(
+      kick_for_token(uid_, token.order->device_flag, token.order->device_id));
   if (verdict == errc::none)
     token.order->answer->answer({});
   else
@@ -303,8 +305,7 @@ user_state::propose_all(const std::vector<command::any>& commands,
 void user_state::write_token(const user_delivery_ptr& from,
                              const set_token& x) {
   auto request
-    = propose_all({command::device_put{uid_, x.device_flag, x.level, x.token}},
-                  std::nullopt, x.deadline);
+    = propose_all({token_command(uid_, x)}, std::nullopt, x.deadline);
   if (!request)
     return x.answer->answer(request.error());
   tokens_[*request] = {from, &x, services_->steady_ms(), steady_ns()};
@@ -338,11 +339,12 @@ void user_state::recv_acks(const user_delivery& from,
 void user_state::end_named(const end_sessions& which) {
   auto x = which.why == wire::reason::unknown
              ? kick_for_revocation(uid_)
-             : kick_request{.uid = uid_, .why = which.why};
+             : kick_request{.uid = uid_, .why = which.why, .text = which.text};
+  x.device_id = which.device_id;
   if (!services_->is_visitor(uid_))
     x.flag = which.device_flag;
   sessions_.end(x);
-  if (services_->member)
+  if (services_->member && x.device_id.empty())
     services_->member->presence->kick(std::move(x), which.answer);
   else
     which.answer->answer({});
@@ -372,6 +374,8 @@ void user_state::fetch_view(int device_flag) {
   question->with_revocation
     = login_ && services_->jwt
       && jwt::looks_like_jwt(login_->request->frame.token);
+  if (login_)
+    question->device_id = login_->request->frame.device_id;
   if (device_flag < 0 || !services_->member)
     return self_->send(ports.applier, std::move(question));
   services_->member->barrier->wait(

@@ -30,7 +30,9 @@ void user_services::report(const session& x, bool is_online) const {
   const auto who = on_online ? x.identity() : nullptr;
   if (!who || is_guest(who->uid))
     return;
-  on_online({who->uid, online_device_of(x), is_online, x.silent_s()});
+  const auto end = is_online ? session_end{} : x.ending();
+  on_online({who->uid, online_device_of(x), is_online, x.silent_s(),
+             who->device_id, is_online ? nullptr : &end});
 }
 
 void user_services::build_send_chain() {

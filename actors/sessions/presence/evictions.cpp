@@ -20,7 +20,20 @@ namespace {
 /// not closed and counted twice.
 constexpr std::int64_t eviction_interval_ms = 3'000;
 
+kick_request kick_for_logout(const command::devices_log_out& x) {
+  return {.uid = x.uid,
+          .flag = x.all_flags ? std::nullopt : std::optional{x.flag},
+          .why = static_cast<wire::reason>(x.reason_code),
+          .text = x.reason,
+          .device_id = x.device_id};
+}
+
 std::optional<kick_request> kick_for_command(const command::any& x) {
+  if (const auto* logout = std::get_if<command::devices_log_out>(&x))
+    return kick_for_logout(*logout);
+  const auto* own = std::get_if<command::device_token_put>(&x);
+  if (own != nullptr && own->level == device_level::master)
+    return kick_for_token(own->uid, own->flag, own->device_id);
   auto* device = std::get_if<command::device_put>(&x);
   if (device != nullptr && device->level == device_level::master)
     return device->token.empty()

@@ -31,9 +31,14 @@ inline kick_request kick_for_login(const std::string& uid, connection_id old,
 
 /// Returns the request that closes the sessions of a master device whose token
 /// was replaced. A new token means that the user logs in on another device.
-inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag) {
-  return {
-    .uid = uid, .flag = flag, .text = std::string{close_texts::token_replaced}};
+/// The sessions of the device with a new device token stay.
+inline kick_request kick_for_token(const std::string& uid, std::uint8_t flag,
+                                   const std::string& device_id = {}) {
+  return {.uid = uid,
+          .flag = flag,
+          .text = std::string{close_texts::token_replaced},
+          .device_id = device_id,
+          .is_new_token = true};
 }
 
 /// Returns the request that closes the sessions with a JWT. They get no

@@ -14,9 +14,13 @@ online_device online_device_of(const session& x) {
 }
 
 void kick_request::apply_to(session& x) const {
-  const auto has_jwt = x.identity()->expires_ms != 0;
-  if (names(online_device_of(x))
-      && (has_jwt || text != close_texts::jwt_revoked))
+  const auto who = x.identity();
+  const auto has_jwt = who->expires_ms != 0;
+  const auto needs_jwt
+    = why == wire::reason::unknown && text == close_texts::jwt_revoked;
+  const auto names_device
+    = device_id.empty() || (device_id == who->device_id) != is_new_token;
+  if (names(online_device_of(x)) && names_device && (has_jwt || !needs_jwt))
     x.close(why, text, linger);
   // The logout of one device revokes all JWTs of its user. The other devices
   // get no DISCONNECT, so that they return with a new token.
@@ -43,6 +47,19 @@ std::vector<online_device> online_users::devices(std::string_view uid) const {
     res.push_back(online_device_of(*x));
   if (others_)
     others_->append_devices(uid, res);
+  return res;
+}
+
+std::vector<online_session> online_users::sessions(std::string_view uid) const {
+  std::vector<session_ptr> own;
+  own_->append_sessions(uid, own);
+  std::vector<online_session> res;
+  res.reserve(own.size());
+  for (const auto& x : own)
+    res.push_back(
+      {std::string{uid}, online_device_of(*x), x->identity()->device_id});
+  if (others_)
+    others_->append_sessions(uid, res);
   return res;
 }
 

@@ -15,6 +15,7 @@
 
 namespace jindou {
 class session;
+struct session_end;
 } // namespace jindou
 
 namespace jindou::actors {
@@ -47,6 +48,8 @@ online_device online_device_of(const session& x);
 struct online_session {
   std::string uid;
   online_device device;
+  /// It is empty for a session on a node of the last release.
+  std::string device_id = {};
 };
 
 /// Reports that a session has logged in or has ended.
@@ -56,7 +59,19 @@ struct online_change {
   bool online = false;
   /// `session::silent_s` of a session that has ended.
   std::uint32_t silent_s = 0;
+  std::string_view device_id = {};
+  /// Null unless a session of this node has ended.
+  const session_end* end = nullptr;
 };
+
+/// The result refers to the texts of `x`.
+inline online_change change_of(const online_session& x, bool online) {
+  return {x.uid, x.device, online, 0, x.device_id};
+}
+
+inline online_session session_of(const online_change& x) {
+  return {std::string{x.uid}, x.device, std::string{x.device_id}};
+}
 
 /// A request to close some sessions of a user. `session::close` explains `why`,
 /// `text` and `linger`.
@@ -69,17 +84,22 @@ struct kick_request {
   wire::reason why = wire::reason::connect_kick;
   std::string text = {};
   std::chrono::milliseconds linger{0};
+  /// Only the sessions of this device end, unless it is empty. The last two
+  /// fields are never sent to another node, which learns them from the log.
+  std::string device_id = {};
+  /// True if a master device has a new token. The request then spares
+  /// `device_id`, and revokes no JWT.
+  bool is_new_token = false;
 
   bool names(const online_device& x) const {
     return (connection == 0 || connection == x.connection)
            && (!flag || *flag == x.flag);
   }
 
-  /// Only a new token also names a flag, and it has a text. The request of
-  /// another node arrives once for each connection, and must not end the
-  /// others.
+  /// The request of another node arrives once for each connection, and must not
+  /// end the others.
   bool is_logout_of_device() const {
-    return connection == 0 && flag && text.empty();
+    return connection == 0 && (flag || !device_id.empty()) && !is_new_token;
   }
 
   /// Closes the session `x` if this request ends it. `x` must be a logged-in
@@ -97,6 +117,9 @@ public:
 
   virtual void append_devices(std::string_view uid,
                               std::vector<online_device>& out) const = 0;
+
+  virtual void append_sessions(std::string_view uid,
+                               std::vector<online_session>& out) const = 0;
 
   /// Returns at most `limit` sessions that follow `after`, sorted by uid and
   /// connection.
@@ -122,6 +145,9 @@ public:
 
   /// Returns all sessions of `uid`. The sessions of this node come first.
   std::vector<online_device> devices(std::string_view uid) const;
+
+  /// Returns the same with the device ids, which takes longer.
+  std::vector<online_session> sessions(std::string_view uid) const;
 
   /// Returns the other nodes on which `uid` has a session, without duplicates.
   std::vector<node_id> other_nodes(std::string_view uid) const;

@@ -35,7 +35,7 @@ void presence_service::watch(presence_watcher x) {
 void presence_service::log_in(const session& x, reply_ptr<void> known) {
   auto who = x.identity();
   presence_row row{who->uid, online_device_of(x),
-                   hash64{}.add(who->device_id).value()};
+                   hash64{}.add(who->device_id).value(), 0, who->device_id};
   guard_type guard{mx_};
   wait_for(state_.log_in(std::move(row), options_.now_ms()), std::move(known));
   flush(std::move(guard));
@@ -51,6 +51,12 @@ void presence_service::append_devices(std::string_view uid,
                                       std::vector<online_device>& out) const {
   guard_type guard{mx_};
   state_.others().append_devices(uid, out);
+}
+
+void presence_service::append_sessions(std::string_view uid,
+                                       std::vector<online_session>& out) const {
+  const guard_type guard{mx_};
+  state_.others().append_sessions(uid, out);
 }
 
 std::vector<online_session> presence_service::page(const online_session& after,
@@ -75,6 +81,10 @@ void presence_service::on_link(const peer::link_state& x) {
     state_.link_down(x.node, options_.steady_ms());
   } else if (known == epochs_.end() || known->second != x.epoch) {
     epochs_[x.node] = x.epoch;
+    if (x.is_upgraded())
+      old_peers_.erase(x.node);
+    else
+      old_peers_.insert(x.node);
     // A node that returns with an empty data directory can repeat a boot
     // number, but none of its former sessions exists.
     state_.link_up(x.node, x.boot + hash64{}.add(x.data_uuid).value());
@@ -162,6 +172,8 @@ void presence_service::flush(guard_type guard) {
     auto update = state_.take(node);
     if (!update)
       continue;
+    if (old_peers_.contains(node))
+      drop_device_ids(*update);
     send(node, presence_kind::update, encode_presence(*update));
   }
   auto confirmed = state_.confirmed();

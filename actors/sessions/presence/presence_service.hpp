@@ -14,6 +14,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <vector>
 
 namespace jindou::actors {
@@ -62,6 +63,8 @@ public:
 
   void append_devices(std::string_view uid,
                       std::vector<online_device>& out) const override;
+  void append_sessions(std::string_view uid,
+                       std::vector<online_session>& out) const override;
   std::vector<online_session> page(const online_session& after,
                                    std::size_t limit) const override;
   void kick(kick_request x, reply_ptr<void> done) override;
@@ -102,6 +105,8 @@ private:
   /// link. Each new link gets a new number, so data from an earlier link can be
   /// ignored.
   std::map<node_id, std::uint64_t> epochs_;
+  /// The nodes whose last link had the program of the last release.
+  std::set<node_id> old_peers_;
   std::deque<waiter> waiters_;
   std::int64_t sender_reported_ms_ = light_senders::never;
 };

@@ -105,7 +105,7 @@ std::uint64_t presence_state::queue_for_peers(const presence_change& x) {
 
 void presence_state::carry_out(node_id from, const presence_row& x,
                                outcome& out) {
-  if (x.device.node() != from || !others_.add(x.uid, x.device)) {
+  if (x.device.node() != from || !others_.add(x.uid, x.device, x.device_id)) {
     ++out.dropped;
     return;
   }

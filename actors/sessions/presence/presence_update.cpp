@@ -21,7 +21,13 @@ constexpr std::uint8_t no_device_level = 2;
 /// in `presence_change`.
 constexpr std::uint8_t silent_gone_tag = 3;
 
+/// The tag of a `presence_row` with a device id.
+constexpr std::uint8_t named_row_tag = 4;
+
 std::uint8_t tag_of(const presence_change& x) {
+  if (const auto* row = std::get_if<presence_row>(&x);
+      row != nullptr && !row->device_id.empty())
+    return named_row_tag;
   const auto* gone = std::get_if<presence_gone>(&x);
   return gone != nullptr && gone->silent_s != 0
            ? silent_gone_tag
@@ -44,6 +50,8 @@ struct change_writer {
                      : static_cast<std::uint8_t>(x.device.level));
     append_le(out, x.device_hash);
     append_le(out, x.stamp);
+    if (!x.device_id.empty())
+      name(x.device_id);
   }
 
   void operator()(const presence_gone& x) const {
@@ -97,6 +105,14 @@ struct change_reader {
     return x;
   }
 
+  presence_row named_row() {
+    auto x = row();
+    x.device_id = name();
+    if (x.device_id.empty())
+      in.refuse();
+    return x;
+  }
+
   presence_kick kick() {
     presence_kick x;
     x.request.uid = name();
@@ -119,13 +135,15 @@ struct change_reader {
   }
 
   presence_change change() {
-    switch (up_to(silent_gone_tag)) {
+    switch (up_to(named_row_tag)) {
     case 0:
       return row();
     case 1:
       return presence_gone{name(), in.number<connection_id>()};
     case silent_gone_tag:
       return silent_gone();
+    case named_row_tag:
+      return named_row();
     default:
       return kick();
     }
@@ -139,10 +157,16 @@ struct change_reader {
 std::size_t encoded_size_of(const presence_change& x) {
   constexpr std::size_t numbers = 32;
   if (auto* row = std::get_if<presence_row>(&x))
-    return numbers + row->uid.size();
+    return numbers + row->uid.size() + row->device_id.size();
   if (auto* kick = std::get_if<presence_kick>(&x))
     return numbers + kick->request.uid.size() + kick->request.text.size();
   return numbers + std::get<presence_gone>(x).uid.size();
+}
+
+void drop_device_ids(presence_update& x) {
+  for (auto& change : x.changes)
+    if (auto* row = std::get_if<presence_row>(&change))
+      row->device_id.clear();
 }
 
 byte_vector encode_presence(const presence_update& x) {

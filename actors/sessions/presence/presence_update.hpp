@@ -36,6 +36,8 @@ struct presence_row {
   /// The logical timestamp of the login. It is higher than that of every login
   /// that the session's node knew at that time.
   std::uint64_t stamp = 0;
+  /// Nodes of the last release neither send nor get it.
+  std::string device_id = {};
 
   auto state() const {
     return std::tie(uid, device.connection, device.flag, device.level,
@@ -103,6 +105,9 @@ struct presence_update {
 
 /// Returns an upper limit for the encoded size of a change, in bytes.
 std::size_t encoded_size_of(const presence_change& x);
+
+/// Removes what a node of the last release cannot decode.
+void drop_device_ids(presence_update& x);
 
 /// Encodes an update. Uids and kick texts are truncated to
 /// `limits::name_bytes_max` bytes. The delay before a kicked connection is

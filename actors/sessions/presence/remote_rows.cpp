@@ -33,11 +33,13 @@ void remote_rows::end_list(node_id node) {
   end_older_lists(sources_[node]);
 }
 
-bool remote_rows::add(std::string_view uid, online_device x) {
+bool remote_rows::add(std::string_view uid, online_device x,
+                      std::string device_id) {
   session_key key{uid, x.connection};
   if (rows_.size() >= rows_max_ && !rows_.contains(key))
     return false;
-  rows_[std::move(key)] = {sources_[x.node()].list, x.flag, x.level};
+  rows_[std::move(key)]
+    = {sources_[x.node()].list, x.flag, x.level, std::move(device_id)};
   return true;
 }
 
@@ -68,6 +70,14 @@ void remote_rows::append_devices(std::string_view uid,
        i != rows_.end() && i->first.first == uid; ++i)
     if (counts(*i))
       out.push_back(device_of(*i));
+}
+
+void remote_rows::append_sessions(std::string_view uid,
+                                  std::vector<online_session>& out) const {
+  for (auto i = rows_.lower_bound(session_key_view{uid, 0});
+       i != rows_.end() && i->first.first == uid; ++i)
+    if (counts(*i))
+      out.push_back({i->first.first, device_of(*i), i->second.device_id});
 }
 
 std::vector<online_session> remote_rows::page(const online_session& after,

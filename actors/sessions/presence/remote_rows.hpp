@@ -25,7 +25,7 @@ public:
   static constexpr std::int64_t away_ms_max = 30'000;
 
   /// The default limit allows 2.5 million sessions on each of four other nodes,
-  /// which needs about 1 GB.
+  /// which needs about 2 GB.
   explicit remote_rows(std::size_t rows_max = 10'000'000)
       : rows_max_(rows_max) {
     // nop
@@ -42,7 +42,7 @@ public:
 
   /// Adds or updates a session of another node. Returns false if the session is
   /// new and the table is full.
-  bool add(std::string_view uid, online_device x);
+  bool add(std::string_view uid, online_device x, std::string device_id = {});
   void remove(std::string_view uid, connection_id connection);
 
   /// Frees outdated sessions in small steps. First, all sessions of a node
@@ -50,11 +50,13 @@ public:
   /// function checks the next `rows` sessions and frees the outdated ones.
   void sweep(std::int64_t now_ms, std::size_t rows);
 
-  /// These two functions look up sessions on other nodes for `remote_sessions`.
+  /// These functions look up sessions on other nodes for `remote_sessions`.
   /// `append_devices` adds the online devices of `uid` to `out`. `page` returns
   /// at most `limit` sessions that follow `after`.
   void append_devices(std::string_view uid,
                       std::vector<online_device>& out) const;
+  void append_sessions(std::string_view uid,
+                       std::vector<online_session>& out) const;
   std::vector<online_session> page(const online_session& after,
                                    std::size_t limit) const;
 
@@ -75,6 +77,7 @@ private:
     std::uint32_t list = 0;
     std::uint8_t flag = 0;
     device_level level = device_level::slave;
+    std::string device_id = {};
 
     auto state() const {
       return std::tie(list, flag, level);

@@ -25,6 +25,7 @@ export const commands = {
     decline: 'join_request_put join_request_end',
     endLink: 'invite_drop role_put',
     logOut: 'user_put control_put',
+    logOutDevice: 'device_token_put devices_log_out',
     recall: 'messages_delete quote_drop holds_revoke',
     expiry: 'message_expire',
     purge: 'messages_hide messages_remove',

@@ -1,6 +1,7 @@
 // The sanctions and the endings of a world. Each step checks the response of the node, and changes the model.
 import assert from 'node:assert/strict';
 
+import { Client } from '../../e2e/support/client5.mjs';
 import { eventually } from '../../e2e/support/eventually.mjs';
 import { nowInSeconds } from '../../e2e/support/jwt.mjs';
 import { ask, reaches } from './contents.mjs';
@@ -129,6 +130,22 @@ export const sanctions = {
     await w.as(uid, token).ok('/user/revoke_jwts');
     await other.gone();
     assert.equal(await w.connect(uid, token), undefined);
+  },
+  async logOutDevice(w, uid = w.person((x) => !x.banned)) {
+    const device = { uid, device_flag: 2, device_id: 'lost' };
+    const logIn = async () => {
+      const client = new Client(uid, 'own', { deviceFlag: 2, deviceId: 'lost' });
+      w.t.after(() => client.close());
+      await client.login(w.node.tcp);
+      return client;
+    };
+    await w.node.must('/user/token', { ...device, token: 'own' });
+    const lost = await logIn();
+    assert.equal(lost.connack.reason, 1);
+    w.done.push(`a device of ${uid} is logged out`);
+    await w.node.must('/user/device_quit', device);
+    await eventually(() => lost.disconnect, 'the DISCONNECT of the device');
+    assert.equal((await logIn()).connack.reason, 2);
   },
 };
 

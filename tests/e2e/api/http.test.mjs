@@ -65,7 +65,8 @@ test('who is on line has an element per connection, and gauges', async () => {
   node.clients.push(web);
   assert.equal((await web.login(node.tcp)).reason, 1);
   const one = { uid: 'o1', device_flag: 0, online: 1 };
-  assert.deepEqual(await status(), [one, one]);
+  assert.deepEqual((await status()).map((x) => ({ ...x, session_id: typeof x.session_id })),
+    [phone, web].map((x) => ({ ...one, device_id: x.deviceId, session_id: 'number' })));
   assert.equal(await gauge('online_user'), users + 1);
   assert.equal(await gauge('online_device'), devices + 2);
   web.close();

@@ -32,7 +32,8 @@ test('TangSengDaoDao, with its webhooks over HTTP', async (t) => {
 
   await t.test('finds the node, and the online users', async () => {
     assert.equal((await api.ok('/route?uid=ann')).tcp_addr, node.tcp);
-    assert.deepEqual(await api.ok('/user/onlinestatus', ['ann', 'ben']),
+    assert.deepEqual((await api.ok('/user/onlinestatus', ['ann', 'ben']))
+      .map(({ uid, device_flag, online }) => ({ uid, device_flag, online })),
       [{ uid: 'ann', device_flag: 0, online: 1 }]);
   });
 

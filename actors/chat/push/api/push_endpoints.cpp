@@ -67,11 +67,25 @@ waiting<api_error> too_many_registrations(http_call& call, std::string uid) {
   co_return res;
 }
 
+/// If this fails, the logout of any device with its flag ends the registration.
+waiting<result<void>> name_push_device(http_call& call,
+                                       keyed::push_device_row x) {
+  CO_TRY(old, co_await call.find<keyed::push_device_row>(x.uid, x.id));
+  if (!old || old->device_id != x.device_id)
+    CO_TRY(co_await call.apply(keyed::put_row(x)));
+  co_return result<void>{};
+}
+
 json_response register_device(http_call& call, register_request request) {
   auto& x = request.row;
   CO_TRY(need_provider(call, x));
   if (!request.has_device_flag && call.caller.is_user())
     x.device_flag = call.caller.user().device_flag;
+  // A user cannot name a device, or a stolen one could escape its logout.
+  if (call.caller.is_user())
+    request.device_id = call.caller.user().device_id;
+  else if (!request.device_id.empty() && !call.is_upgraded())
+    co_return error_of(errc::needs_upgrade);
   x.registered = static_cast<std::uint64_t>(call.options.port->cluster_ms());
   const auto written = co_await write_registration(call, x);
   if (!written && written.error() == errc::too_large)
@@ -79,6 +93,8 @@ json_response register_device(http_call& call, register_request request) {
   CO_TRY(written);
   if (*written)
     call.options.counters->add(counter::push_registrations_written);
+  if (!request.device_id.empty())
+    CO_TRY(co_await name_push_device(call, {x.uid, x.id, request.device_id}));
   // Any leader may push for the previous user, and reads without a barrier.
   call.note_change(owner_of_push_id(x.id));
   call.note_change(data_owner::user(x.uid));

@@ -118,7 +118,8 @@ register_request parse_push_register(json_fields& x) {
   x.refuse_if(!wire::is_valid_utf8(row.fallback), "fallback must be UTF-8");
   if (is_blank(row.fallback))
     row.fallback = "New message";
-  return {std::move(row), x.optional_flag("device_flag").has_value()};
+  return {std::move(row), x.optional_flag("device_flag").has_value(),
+          read_device_id(x)};
 }
 
 unregister_request parse_push_unregister(json_fields& x) {

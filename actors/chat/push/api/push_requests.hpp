@@ -13,6 +13,8 @@ struct register_request {
   push_registration row;
   /// If false, the flag of the caller applies.
   bool has_device_flag = false;
+  /// Only the manager can name it.
+  std::string device_id = {};
 };
 
 register_request parse_push_register(json_fields& x);

@@ -1,4 +1,4 @@
-#include "actors/chat/push/push_registrations.hpp"
+#include "actors/chat/users/api/device_logout.hpp"
 #include "actors/chat/users/api/token_revocation.hpp"
 #include "actors/chat/users/api/user_requests.hpp"
 #include "actors/chat/users/kept_bans.hpp"
@@ -17,35 +17,6 @@
 namespace jindou::actors::http {
 
 namespace {
-
-/// Returns the commands that remove the push registrations with a device flag,
-/// or all. The owner of a token causes no push alone, and ends after 270 days.
-waiting<result<std::vector<command::any>>>
-push_drops_of(http_call& call, std::string uid,
-              std::optional<std::uint8_t> device_flag) {
-  const auto all = co_await read_stored_registrations(call, uid);
-  if (!all)
-    co_return all.error();
-  std::vector<command::any> res;
-  for (const auto& x : *all)
-    if (device_flag.value_or(x.device_flag) == x.device_flag)
-      res.emplace_back(command::push_drop{x.id, uid, x.registered});
-  co_return res;
-}
-
-/// It follows the new token, so that the old device cannot register again.
-waiting<result<void>> end_pushes(http_call& call, std::string uid,
-                                 std::uint8_t device_flag) {
-  if (auto visible = co_await call.wait_until_visible(); !visible)
-    co_return visible;
-  auto drops = co_await push_drops_of(call, uid, device_flag);
-  if (!drops)
-    co_return drops.error();
-  if (drops->empty())
-    co_return result<void>{};
-  call.note_change(data_owner::user(uid));
-  co_return co_await propose_for(call, uid, *std::move(drops));
-}
 
 /// Returns the status that the answer names: 200, or why the user gets no
 /// token.
@@ -72,6 +43,7 @@ waiting<result<unsigned>> store_token(http_call& call,
   event.device_flag = request.device_flag;
   event.level = request.level;
   event.token = std::move(request.token);
+  event.device_id = std::move(request.device_id);
   auto done = co_await write_token(call, request.uid, std::move(event));
   if (done && request.end_push)
     done = co_await end_pushes(call, request.uid, request.device_flag);
@@ -82,36 +54,6 @@ waiting<result<unsigned>> store_token(http_call& call,
 
 std::string status_json(unsigned status) {
   return json_object{}.number("status", status).end();
-}
-
-/// One proposal has all changes, so no crash can leave a part of them undone.
-waiting<result<void>> quit_devices(http_call& call,
-                                   const device_quit_request& request) {
-  const auto& uid = request.uid;
-  fetch_user query;
-  query.uid = uid;
-  query.with_tokens = true;
-  const auto view = co_await call.read(std::move(query));
-  if (!view)
-    co_return view.error();
-  const auto drops = co_await push_drops_of(call, uid, request.device_flag);
-  if (!drops)
-    co_return drops.error();
-  // This comes first, so that no closed client can return with its JWT.
-  std::vector<command::any> commands;
-  add_jwt_revocation(call, uid, commands);
-  for (auto& x : logout_commands(uid, request.device_flag, view->token_flags,
-                                 call.options.jwt != nullptr))
-    commands.push_back(std::move(x));
-  commands.insert(commands.end(), drops->begin(), drops->end());
-  // An earlier attempt may have failed before its change was visible.
-  call.note_change(data_owner::user(uid));
-  if (!commands.empty())
-    if (auto done = co_await propose_for(call, uid, std::move(commands)); !done)
-      co_return done;
-  end_sessions event;
-  event.device_flag = request.device_flag;
-  co_return co_await call.ask_user(uid, std::move(event));
 }
 
 std::string parse_jwt_owner(json_fields& x) {
@@ -167,12 +109,15 @@ json_response online_status(http_call& call, std::vector<std::string> uids) {
   for (const auto& uid : uids) {
     if (!seen.insert(uid).second)
       continue;
-    for (auto x : call.options.node.online.devices(uid))
-      devices.push_back(json_object{}
-                          .text("uid", uid)
-                          .number("device_flag", x.flag)
-                          .number("online", 1)
-                          .end());
+    for (const auto& x : call.options.node.online.sessions(uid))
+      devices.push_back(
+        json_object{}
+          .text("uid", uid)
+          .number("device_flag", x.device.flag)
+          .number("online", 1)
+          .text("device_id", x.device_id)
+          .number("session_id", shown_connection_id(x.device.connection))
+          .end());
   }
   co_return json_array(devices, std::identity{});
 }

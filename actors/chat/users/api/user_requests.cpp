@@ -2,6 +2,7 @@
 
 #include "actors/http/api/request_fields.hpp"
 #include "messages/basics/channel_id.hpp"
+#include "messages/chat/users/device_tokens.hpp"
 #include "messages/limits.hpp"
 
 namespace jindou::actors::http {
@@ -15,6 +16,7 @@ user_token_request parse_user_token(json_fields& x) {
   out.level = x.number("device_level", 0, UINT8_MAX) == 1 ? device_level::master
                                                           : device_level::slave;
   out.end_push = x.flag("end_push");
+  out.device_id = read_device_id(x);
   x.refuse_if(is_blank(out.uid), "uid must not be empty");
   x.refuse_if(out.token.empty(), "token must not be empty");
   x.refuse_if(has_special_characters(out.uid),
@@ -29,9 +31,17 @@ user_token_request parse_user_token(json_fields& x) {
 device_quit_request parse_device_quit(json_fields& x) {
   device_quit_request out;
   out.uid = parse_uid(x);
-  auto flag = x.number("device_flag", -1, UINT8_MAX);
-  if (flag >= 0)
+  out.device_id = read_device_id(x);
+  out.session_id = static_cast<std::uint64_t>(x.id("session_id"));
+  x.refuse_if(!out.device_id.empty() && out.session_id != 0,
+              "device_id and session_id exclude each other");
+  const auto flag = x.number("device_flag", -1, UINT8_MAX);
+  // A session needs no flag, so there an absent one does not mean 0.
+  if (flag >= 0 && (out.session_id == 0 || x.optional_flag("device_flag")))
     out.device_flag = static_cast<std::uint8_t>(flag);
+  out.reason = x.text("reason", logout_reason_bytes_max);
+  if (const auto code = x.number("reason_code", 0, UINT8_MAX); code != 0)
+    out.why = static_cast<wire::reason>(code);
   return out;
 }
 

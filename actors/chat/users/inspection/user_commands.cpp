@@ -3,6 +3,7 @@
 #include "actors/chat/groups/inspection/social_facts.hpp"
 #include "actors/chat/groups/inspection/social_lists.hpp"
 #include "actors/chat/push/inspection/user_pushes.hpp"
+#include "actors/chat/users/inspection/device_tokens_table.hpp"
 #include "actors/chat/users/kept_bans.hpp"
 #include "actors/inspection/actor_name.hpp"
 #include "actors/inspection/commands/cluster/member_commands.hpp"
@@ -107,10 +108,12 @@ waiting<table> show_stored_user(shell_call& call) {
     co_return co_await list_rejected_uploads(call, uid);
   if (part == "push")
     co_return co_await list_push_registrations(call, uid);
+  if (part == "tokens")
+    co_return co_await list_device_tokens(call, uid);
   if (!part.empty() && part != "devices")
     co_return ended(outcome::usage,
-                    "expected `devices`, `push`, `conversations`, "
-                    "`blocks` or `uploads` after the uid");
+                    "expected `devices`, `tokens`, `push`, "
+                    "`conversations`, `blocks` or `uploads` after the uid");
   // The other facts are useful even if this read fails.
   const auto kept = co_await read_kept_bans(call, uid);
   const auto view = [&](browsed found) {
@@ -155,7 +158,7 @@ void add_user_commands(registry& to, const node_parts& of) {
   add_user_list_command(to, of);
   shell_command x;
   x.name = "user";
-  x.usage = "UID [devices|push|conversations|blocks|uploads]";
+  x.usage = "UID [devices|tokens|push|conversations|blocks|uploads]";
   x.sentence = "Show the name and flags of a stored user, or a list";
   x.example = "user alice devices";
   x.arguments_min = 1;

@@ -21,6 +21,14 @@ namespace {
 /// app sessions.
 constexpr std::uint8_t flags_tried[]{1, 0, 2};
 
+user_caller caller_of(std::string uid, std::uint8_t flag,
+                      const token_holder& x) {
+  return {.uid = std::move(uid),
+          .device_flag = flag,
+          .level = x.level,
+          .device_id = x.device_id};
+}
+
 api_error banned_client() {
   return {403, "user_banned", "the user is banned"};
 }
@@ -100,12 +108,12 @@ authenticate_client(node_call& call, http_context x, login_facts& found) {
     if (!user)
       co_return message_error_of(user.error());
     found.names_stored_user = user->exists;
-    auto level = check_stored_token(*user, given.token);
-    if (!level && level.error() == errc::auth_failed)
-      level = check_stored_token(*user, percent_decoded(given.token));
-    if (level)
-      co_return user_caller{std::move(given.uid), *given.device_flag, *level};
-    if (level.error() == errc::banned)
+    auto holder = check_stored_token(*user, given.token);
+    if (!holder && holder.error() == errc::auth_failed)
+      holder = check_stored_token(*user, percent_decoded(given.token));
+    if (holder)
+      co_return caller_of(std::move(given.uid), *given.device_flag, *holder);
+    if (holder.error() == errc::banned)
       co_return banned_client();
     found.failure = cause_of_token(*user, given.token);
   }
@@ -124,10 +132,10 @@ authenticate_any_device(node_call& call, http_context x, std::string uid,
     const auto user = co_await read_user(call, uid, flag);
     if (!user)
       co_return error_of(user.error(), x.options.node);
-    const auto level = check_stored_token(*user, token);
-    if (level)
-      co_return user_caller{std::move(uid), flag, *level};
-    if (level.error() == errc::banned)
+    const auto holder = check_stored_token(*user, token);
+    if (holder)
+      co_return caller_of(std::move(uid), flag, *holder);
+    if (holder.error() == errc::banned)
       co_return banned_client();
   }
   co_return reject_stored_token(x, false, unused);

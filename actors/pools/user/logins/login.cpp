@@ -10,15 +10,6 @@
 
 namespace jindou::actors {
 
-/// Compares with all, so that the time does not tell which one it is.
-static bool holds_one(const std::vector<std::string>& tokens,
-                      std::string_view token) {
-  auto found = false;
-  for (auto& x : tokens)
-    found |= device_policy::same_secret(x, token);
-  return found;
-}
-
 login login_of(user_state* self, const user_delivery_ptr& from) {
   login res;
   res.self = self;
@@ -50,12 +41,11 @@ errc authenticate(const user_services& services,
       return e;
   } else if (services.config->auth.token_auth_on
              && services.is_visitor(frame.uid)) {
-    // The flag is what he says: a token of any device binds him.
-    if (!view.tokens.empty() && !holds_one(view.tokens, frame.token))
+    if (!admits_visitor(view, frame.device_id, frame.token))
       return errc::auth_failed;
-    who.without_token = view.tokens.empty();
+    who.without_token = is_open_visitor(view);
   } else if (services.config->auth.token_auth_on) {
-    const auto level = check_stored_token(view, frame.token);
+    const auto level = check_login_token(view, frame.device_id, frame.token);
     if (!level)
       return level.error();
     who.level = *level;

@@ -222,6 +222,7 @@ TEST_F(endpoints_test, online_status_has_an_element_per_connection) {
     session_identity who;
     who.uid = std::move(uid);
     who.device_flag = flag;
+    who.device_id = "d";
     x->establish(std::move(who));
     node.sessions.add(x);
     return x;
@@ -231,12 +232,16 @@ TEST_F(endpoints_test, online_status_has_an_element_per_connection) {
   log_in("u3", 2);
   constexpr auto path = "/user/onlinestatus";
   EXPECT_EQ(post(path, R"(["u1","u2","u3","u1"])").body,
-            R"([{"uid":"u1","device_flag":0,"online":1},)"
-            R"({"uid":"u1","device_flag":1,"online":1},)"
-            R"({"uid":"u3","device_flag":2,"online":1}])");
+            R"([{"uid":"u1","device_flag":0,"online":1,)"
+            R"("device_id":"d","session_id":1},)"
+            R"({"uid":"u1","device_flag":1,"online":1,)"
+            R"("device_id":"d","session_id":1},)"
+            R"({"uid":"u3","device_flag":2,"online":1,)"
+            R"("device_id":"d","session_id":1}])");
   node.sessions.remove(web);
   EXPECT_EQ(post(path, R"(["u1"])").body,
-            R"([{"uid":"u1","device_flag":0,"online":1}])");
+            R"([{"uid":"u1","device_flag":0,"online":1,)"
+            R"("device_id":"d","session_id":1}])");
   EXPECT_EQ(post(path, R"(["u2"])").body, "[]");
   expect_ok(path, "[]");
   expect_failure(path, R"({"uids":["u1"]})", "field body must be an array");

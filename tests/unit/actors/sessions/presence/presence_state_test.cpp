@@ -172,6 +172,14 @@ TEST(presence_update_test, keeps_that_a_device_has_no_level) {
   EXPECT_EQ(decode_presence(encode_presence(x)), x);
 }
 
+TEST(presence_update_test, sends_no_device_id_to_the_last_release) {
+  presence_update x{.changes = {presence_row{"u", {3, 2}, 4, 5, "device"}}};
+  EXPECT_EQ(decode_presence(encode_presence(x)), x);
+  drop_device_ids(x);
+  EXPECT_EQ(encode_presence(x),
+            encode_presence({.changes = {presence_row{"u", {3, 2}, 4, 5}}}));
+}
+
 TEST(presence_update_test, has_a_stable_encoding_and_rejects_truncation) {
   using namespace std::string_view_literals;
   auto bytes = encode_presence(
