@@ -3,7 +3,7 @@ from collections.abc import AsyncIterator, Mapping
 from typing import Any, Literal
 from urllib.parse import quote
 
-from ._arguments import check_can_log_in, checked, optional_flag
+from ._arguments import check_can_log_in, checked, count_or, optional_flag, optional_text
 from ._channels import PERSON, user_channel
 from ._encoding import Json
 from ._listing import list_ids
@@ -68,9 +68,26 @@ class Users[M: Mode](Subject[M]):
         await self._change("/channel/blacklist_remove", uid, uids=[checked("other", other)])
 
     @method
-    async def log_out(self, uid: str) -> None:
-        """Closes all connections of the user, and revokes the tokens that were signed until now."""
-        await self._revoke("/user/device_quit", uid, device_flag=-1)
+    async def log_out(self, uid: str, *, device_id: str | None = None,
+                      session_id: int | None = None, reason: str | None = None,
+                      reason_code: int | None = None) -> None:
+        """Closes all connections of the user, and revokes the tokens that were signed until now.
+
+        With `device_id`, the other devices return with a new token. `session_id` closes only that
+        session, and revokes nothing. `reason` and `reason_code` are those of the DISCONNECT.
+        """
+        fields: Json = {"device_flag": -1, "reason": optional_text("reason", reason) or "",
+                        "reason_code": count_or(0, "reason_code", reason_code)}
+        if device_id is not None:
+            fields["device_id"] = checked("device_id", device_id)
+        if session_id is None:
+            await self._revoke("/user/device_quit", uid, **fields)
+            return
+        fields["session_id"] = count_or(0, "session_id", session_id)
+        # The node takes 0 for an absent id, and would log out all devices.
+        if fields["session_id"] == 0:
+            raise ValueError("session_id names no session")
+        await self._nodes.write("/user/device_quit", {"uid": checked("uid", uid), **fields})
 
     @method
     async def erase(self, uid: str, *, keep_ban: bool = True,

@@ -40,7 +40,7 @@ export type { Choice } from './replies.js';
 export type { LineOptions, SendOptions } from './sending.js';
 export type { Step, StepOptions, StepState } from './steps.js';
 export type { ChatOfId, EditOptions } from './stored.js';
-export type { EraseOptions, ErasureState } from './users.js';
+export type { EraseOptions, ErasureState, LogOutOptions } from './users.js';
 export type { FinishedStream, Reminder, UnreadChat, UnreadMessage } from './webhooks.js';
 export type { WebhookEvent, WebhookHeaders, WebhookRequest } from './webhooks.js';
 export type { Contacts, Files, Groups, Invites, Stream, Users, Webhooks };

@@ -1,4 +1,5 @@
 import { checkCanLogIn, checked, checkKeys, optionalFlag } from './arguments.js';
+import { optionalCount, optionalText } from './arguments.js';
 import { personType, userChannel } from './channels.js';
 import { listIds } from './listing.js';
 import { type Profile, profileFieldsOf, profileKeys, profileOf } from './profiles.js';
@@ -16,6 +17,16 @@ export interface EraseOptions {
   keepBan?: boolean;
   /** Open reports about the user keep their evidence. */
   keepReports?: boolean;
+}
+
+export interface LogOutOptions {
+  /** Logs out only this device. The other devices return with a new token. */
+  deviceId?: string;
+  /** Closes only this session, and revokes nothing. It excludes `deviceId`. */
+  sessionId?: number;
+  /** The text and the code of the DISCONNECT. */
+  reason?: string;
+  reasonCode?: number;
 }
 
 /** A node revokes only the tokens of earlier seconds, so this waits for the next second. */
@@ -78,9 +89,21 @@ export class Users {
   }
 
   /** Closes all connections of the user, and revokes the tokens that were signed until now. */
-  async logOut(uid: string): Promise<void> {
-    const body = { uid: checked('uid', uid), device_flag: -1 };
-    await outlastTokens();
+  async logOut(uid: string, options: LogOutOptions = {}): Promise<void> {
+    checkKeys(options, ['deviceId', 'sessionId', 'reason', 'reasonCode']);
+    const { deviceId, sessionId } = options;
+    // The node takes 0 for an absent id, and would log out all devices.
+    if (sessionId === 0 || sessionId === Infinity)
+      throw new TypeError('sessionId names no session');
+    const body = {
+      uid: checked('uid', uid),
+      device_flag: -1,
+      device_id: deviceId === undefined ? undefined : checked('deviceId', deviceId),
+      session_id: optionalCount('sessionId', sessionId),
+      reason: optionalText('reason', options.reason),
+      reason_code: optionalCount('reasonCode', options.reasonCode),
+    };
+    if (sessionId === undefined) await outlastTokens();
     await this.#nodes.write('/user/device_quit', body);
   }
 

@@ -23,6 +23,7 @@ const wrong = {
   object: ['', 'a', 0, 7, false, []],
   prefix: [0, 7, false, ' ', ['a'], 'half \ud83d'],
   list: ['ann', '', 0, 7, false, [null], [7], [''], [['ann']]],
+  sessionId: ['5', '', 0, -1, 1.5, true],
   count: ['5', '', -1, 1.5, true, [5]],
   seconds: ['5', '', true, [5]],
 };
@@ -43,6 +44,7 @@ const optionsOf = (chat, group = 'team') => [
   [(x) => chat.invites.create(group, x), { expiresIn: 'count', needsApproval: 'flag' }],
   [(x) => chat.users.set('ann', x), profile],
   [(x) => chat.users.erase('ann', x), { keepBan: 'flag', keepReports: 'flag' }],
+  [(x) => chat.users.logOut('ann', x), { deviceId: 'optionalId', sessionId: 'sessionId', reason: 'text', reasonCode: 'count' }],
   [(x) => chat.token('ann', x), { name: 'text', picture: 'text', expiresIn: 'seconds', claims: 'object' }],
   [(x) => chat.send({ group, text: 'hi', ...x }), { group: 'id', ...content, ...sending }],
   [(x) => chat.stream({ group, ...x }), { group: 'id', stoppableBy: 'list', payload: 'object', ...sending }],
