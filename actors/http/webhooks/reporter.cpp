@@ -82,8 +82,10 @@ reporter::reporter(service_context& context, feed_services of,
     else
       notify_feeds_.push_back(add<notify_feed>(which, services(), which, groups,
                                                std::ref(*skipped_)));
-  if (all.has(hook::online_status))
-    add<status_feed>(hook::online_status, services(), &memory_->sessions);
+  memory_->sessions.keeps_device_ids = all.has(hook::session_status);
+  for (const auto which : {hook::online_status, hook::session_status})
+    if (all.has(which))
+      add<status_feed>(which, services(), &memory_->sessions, which);
   if (all.has(hook::data_source))
     add<account_source>(hook::data_source, services(), memory_->accounts);
 }

@@ -1,10 +1,9 @@
 #include "actors/http/webhooks/status_feed.hpp"
 
 #include "actors/http/api/json/json_text.hpp"
+#include "actors/http/webhooks/presence/status_texts.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
 #include "messages/metrics/counter.hpp"
-
-#include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -25,30 +24,60 @@ constexpr std::int64_t step_gap_ms_max = 1'000;
 
 } // namespace
 
+std::string journal_path_of(const std::string& session_file, hook which) {
+  return session_file.empty() || which == hook::online_status
+           ? session_file
+           : session_file + "-with-devices";
+}
+
 status_feed::status_feed(const feed_services& services,
-                         session_ledger* sessions)
+                         session_ledger* sessions, hook which)
     : services_(services),
+      which_(which),
+      bytes_max_(which == hook::online_status
+                   ? bytes_max
+                   : bytes_max * session_entry_factor),
       entries_(*sessions, services.has_majority != nullptr,
                {[this](const status_entry& x) { return add(x); },
-                [this] { return bytes_ < bytes_max / 2; },
-                services.leads_user}),
-      journal_(services.session_file),
+                [this] { return bytes_ < bytes_max_ / 2; },
+                services.leads_user},
+               which == hook::online_status),
+      journal_(journal_path_of(services.session_file, which)),
       last_step_ms_(services.steady_ms()) {
-  entries_.take_over(
-    journal_.compact(last_step_ms_, sessions->sessions_of(services.node)));
-  sessions->on_change = [this](const online_change& x, auto whose) {
-    if (x.online && whose == session_ledger::duty::this_node)
-      journal_.add(x);
-    if (!entries_.on_change(x, whose))
-      for (const auto as :
-           {counter::webhook_status_dropped, counter::webhook_service_losses})
-        services_.stats->add(as);
-  };
-  sessions->repeat_orphans();
+  auto open = sessions->sessions_of(services.node);
+  if (which == hook::online_status)
+    for (auto& x : open)
+      x.device_id.clear();
+  entries_.take_over(journal_.compact(last_step_ms_, open));
+  listen_to(*sessions);
+}
+
+void status_feed::listen_to(session_ledger& sessions) {
+  auto first = std::exchange(
+    sessions.on_change, [this](auto& x, auto whose) { on_change(x, whose); });
+  sessions.repeat_orphans();
+  if (first && which_ == hook::session_status)
+    sessions.on_change = [this, first](auto& x, auto whose) {
+      first(x, whose);
+      on_change(x, whose);
+    };
+}
+
+/// The last release must be able to read the journal of `user.onlinestatus`, so
+/// that one gets no device ids.
+void status_feed::on_change(online_change x, session_ledger::duty whose) {
+  if (which_ == hook::online_status)
+    x.device_id = {};
+  if (x.online && whose == session_ledger::duty::this_node)
+    journal_.add(x);
+  if (!entries_.on_change(x, whose))
+    for (const auto as :
+         {counter::webhook_status_dropped, counter::webhook_service_losses})
+      services_.stats->add(as);
 }
 
 bool status_feed::add(const status_entry& x) {
-  while (bytes_ >= bytes_max && !failed_.empty()) {
+  while (bytes_ >= bytes_max_ && !failed_.empty()) {
     for (auto& old : failed_.begin()->second)
       forget(old, counter::webhook_status_dropped);
     services_.stats->add(counter::webhook_service_losses,
@@ -57,13 +86,13 @@ bool status_feed::add(const status_entry& x) {
   }
   auto& device = x.change.device;
   entry fresh{std::string{x.change.uid},
-              fmt::format("-{}-{:d}-{}-{}-{}", device.flag, x.change.online,
-                          shown_connection_id(device.connection), x.of_flag,
-                          x.total),
+              which_ == hook::online_status
+                ? online_status_suffix(x)
+                : session_status_json(x, services_.now_ms()),
               services_.steady_ms()};
   if (!x.change.online && device.node() == services_.node)
     fresh.own_logout = device.connection;
-  if (bytes_ >= bytes_max) {
+  if (bytes_ >= bytes_max_) {
     count_end(fresh, counter::webhook_status_dropped);
     services_.stats->add(counter::webhook_service_losses);
     return false;
@@ -92,12 +121,12 @@ void status_feed::step(bool stopping) {
 
 waiting<void> status_feed::settle(settling& wait) {
   const auto noted = untried_.last();
-  co_await wait.until(lag_of(hook::online_status), [&] {
+  co_await wait.until(lag_of(which_), [&] {
     if (!untried_.has_passed(noted))
       next_push_ms_ = 0;
     return untried_.has_passed(noted);
   });
-  wait.note_postponed(size_ > untried_.size(), retry_of(hook::online_status));
+  wait.note_postponed(size_ > untried_.size(), retry_of(which_));
 }
 
 void status_feed::send_due(bool stopping, std::int64_t now_ms) {
@@ -157,8 +186,10 @@ void status_feed::retry() {
 void status_feed::post(batch entries, bool again) {
   put_back(entries, pace_.size(SIZE_MAX));
   journal_.flush(true, services_.steady_ms());
-  auto body = http::json_array(
-    entries, [](const entry& x) { return http::json_text(x.uid + x.rest); });
+  auto body = http::json_array(entries, [this](const entry& x) {
+    return which_ == hook::online_status ? http::json_text(x.uid + x.rest)
+                                         : x.rest;
+  });
   for (auto& x : entries)
     posted_.insert(x.uid);
   auto done = [this, again, all = std::move(entries),
@@ -172,7 +203,7 @@ void status_feed::post(batch entries, bool again) {
     note_causes(all, x, sent_ms);
     on_response(std::move(all), x);
   };
-  services_.post(hook::online_status, std::move(body), std::move(done));
+  services_.post(which_, std::move(body), std::move(done));
   if (again)
     retrying_ = true;
   else

@@ -13,24 +13,32 @@
 
 namespace jindou::actors::webhooks {
 
+/// Returns the file of the journal of a webhook, or "" if there is none.
+std::string journal_path_of(const std::string& session_file, hook which);
+
 /// Sends the `user.onlinestatus` webhook from a queue in memory. Each entry is
 /// one change of a user's online status. Retries run in parallel with new
 /// entries and never block them. Order is kept only among the entries of one
 /// user, so that a delayed "online" cannot arrive after a later "offline". A
 /// new entry therefore waits for the response to the user's previous request,
 /// and is sent together with that user's failed entries. `status_entries`
-/// decides which entries there are.
+/// decides which entries there are. A second instance sends
+/// `user.session.status`.
 class status_feed final : public feed {
 public:
   /// The memory limit for status changes that wait to be sent. It is enough for
   /// about 150,000, because all connections of a node may close at once.
   static constexpr std::size_t bytes_max = 16 << 20;
+  /// An entry of `user.session.status` is so many times as large.
+  static constexpr std::size_t session_entry_factor = 4;
   static constexpr std::size_t batch_max = 1'000;
 
   /// Reports the changes of `sessions`, and the sessions that the previous
   /// process has lost. After a restart of the service, it reports this node's
   /// sessions again, because their entries may have been lost.
-  status_feed(const feed_services& services, session_ledger* sessions);
+  /// Shape: the feed of `user.onlinestatus` is created first.
+  status_feed(const feed_services& services, session_ledger* sessions,
+              hook which = hook::online_status);
 
   void step(bool stopping) override;
   waiting<void> settle(settling& wait) override;
@@ -48,7 +56,7 @@ public:
 private:
   struct entry {
     std::string uid;
-    /// The part of the status text that follows the uid.
+    /// The part of the status text that follows the uid, or a JSON object.
     std::string rest;
     std::int64_t since_ms = 0;
     /// The connection, if this is the logout of a session of this node.
@@ -61,6 +69,8 @@ private:
   };
   using batch = std::vector<entry>;
 
+  void listen_to(session_ledger& sessions);
+  void on_change(online_change x, session_ledger::duty whose);
   bool add(const status_entry& x);
   void send_due(bool stopping, std::int64_t now_ms);
   batch take_fresh();
@@ -77,6 +87,8 @@ private:
   void count_end(const entry& x, counter as);
 
   const feed_services& services_;
+  hook which_;
+  std::size_t bytes_max_;
   status_entries entries_;
   session_journal journal_;
   /// The time for which this node has had contact to a majority.

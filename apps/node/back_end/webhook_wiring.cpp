@@ -4,6 +4,7 @@
 #include "actors/http/webhooks/before_send_hook.hpp"
 #include "actors/http/webhooks/client/http_client.hpp"
 #include "actors/http/webhooks/reporter.hpp"
+#include "actors/http/webhooks/status_feed.hpp"
 #include "actors/http/webhooks/veto_hook.hpp"
 #include "actors/inspection/alerts/webhook_view.hpp"
 #include "actors/pools/channel/change_router.hpp"
@@ -56,6 +57,17 @@ bool may_be_sent(const raft_snapshot& x, hook which) {
 
 std::string session_file_of(const back_end::parts& of) {
   return of.config->node.data_dir + "/online-sessions";
+}
+
+bool reports_sessions(const webhooks::destinations& all) {
+  return all.has(hook::online_status) || all.has(hook::session_status);
+}
+
+void remove_unused_journals(const back_end::parts& of,
+                            const webhooks::destinations& all) {
+  for (const auto x : {hook::online_status, hook::session_status})
+    if (!all.has(x))
+      std::remove(webhooks::journal_path_of(session_file_of(of), x).c_str());
 }
 
 /// Adds the services that only `msg.offline` and `user.onlinestatus` use.
@@ -152,10 +164,11 @@ void add_webhook_gauges(metrics& to,
                         const std::weak_ptr<webhooks::hook_health>& of) {
   using backlog = actors::webhook_backlog;
   auto add = [&](const char* name, const char* help, double (*read)(backlog)) {
-    for (auto which : {hook::notify, hook::agent, hook::offline,
-                       hook::online_status, hook::edited, hook::deleted,
-                       hook::channel_changed, hook::report_created,
-                       hook::poll_closed, hook::finished, hook::unread})
+    for (auto which :
+         {hook::notify, hook::agent, hook::offline, hook::online_status,
+          hook::edited, hook::deleted, hook::channel_changed,
+          hook::report_created, hook::poll_closed, hook::finished, hook::unread,
+          hook::session_status})
       to.gauge(name, help, "event=\"" + std::string{name_of(which)} + '"', [=] {
         auto x = of.lock();
         return x ? read(x->backlog_of(which)) : 0;
@@ -216,8 +229,7 @@ result<void, start_error> back_end::open(const parts& of) {
     = std::make_unique<reminder_wiring>(*of.stats, all->has(hook::unread));
   if (of.config->node.receive_move)
     return {};
-  if (!all->has(hook::online_status))
-    std::remove(session_file_of(of).c_str());
+  remove_unused_journals(of, *all);
   auto services = feed_services_of(of);
   if (!all->empty()) {
     TRY(open_client(of, *all));
@@ -231,7 +243,7 @@ result<void, start_error> back_end::open(const parts& of) {
     reminders_->add_service(of, services, std::move(own.mapped()), health_);
   *services.starts = *std::move(positions);
   // A disabled webhook has positions until the reporter has deleted them.
-  if (!services.starts->empty() || all->has(hook::online_status)
+  if (!services.starts->empty() || reports_sessions(*all)
       || all->has(hook::data_source))
     add_reporter(of, services, *all);
   return {};
@@ -261,7 +273,7 @@ void back_end::add_reporter(const parts& of,
     accounts_ = memory->accounts;
   if (all.has(hook::offline))
     report_unlogged_ = webhooks::unlogged_inlet_of(memory, of.stats);
-  if (all.has(hook::offline) || all.has(hook::online_status)) {
+  if (all.has(hook::offline) || reports_sessions(all)) {
     presence_ = webhooks::presence_inlet_of(memory, of.stats);
     connect_presence(of, presence_, all.has(hook::offline));
   }

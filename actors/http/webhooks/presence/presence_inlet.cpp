@@ -1,5 +1,7 @@
 #include "actors/http/webhooks/presence/presence_inlet.hpp"
 
+#include "messages/pools/session.hpp"
+
 #include <utility>
 
 namespace jindou::actors::webhooks {
@@ -15,8 +17,9 @@ presence_inlet::presence_inlet(executor run, executor defer,
 }
 
 void presence_inlet::on_own_change(const online_change& x) {
-  post_change([to = sessions_, x, uid = std::string{x.uid}] {
-    to->apply_own({uid, x.device, x.online});
+  post_change([to = sessions_, online = x.online, who = session_of(x),
+               end = x.end != nullptr ? *x.end : session_end{}] {
+    to->apply_own({who.uid, who.device, online, 0, who.device_id, &end});
   });
 }
 

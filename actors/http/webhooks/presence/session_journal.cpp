@@ -54,7 +54,7 @@ bool write_at(int fd, std::size_t offset, byte_span bytes) {
 byte_vector records_of_logins(const std::vector<online_session>& all) {
   byte_vector res;
   for (const auto& x : all)
-    append_session_record(res, {x.uid, x.device, true});
+    append_session_record(res, change_of(x, true));
   return res;
 }
 
@@ -109,7 +109,7 @@ void session_journal::flush(bool durable, std::int64_t now_ms) {
 void session_journal::warn(std::int64_t now_ms, std::error_code why) {
   if (warnings_.admit(now_ms))
     log().warn("[sessions-not-saved] cannot update {}: {}. After a crash, "
-               "user.onlinestatus may not report all logouts.",
+               "the webhooks may not report all logouts.",
                path_, why.message());
 }
 

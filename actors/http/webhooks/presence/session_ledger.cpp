@@ -15,10 +15,10 @@ void session_ledger::edit(std::string_view uid, const F& change) {
 
 void session_ledger::apply_own(const online_change& x) {
   if (x.online)
-    return add(x.uid, {x.device}, duty::this_node);
+    return add(x.uid, {x.device}, x.device_id, duty::this_node);
   auto i = rows_.find(session_key_view{x.uid, x.device.connection});
   if (i != rows_.end())
-    remove(i, duty::this_node);
+    remove(i, duty::this_node, x.end);
 }
 
 void session_ledger::apply_update(node_id from, const presence_update& x) {
@@ -31,7 +31,7 @@ void session_ledger::apply_update(node_id from, const presence_update& x) {
     auto* login = std::get_if<presence_row>(&change);
     if (login != nullptr && login->device.node() == from
         && rows_.size() < sessions_max)
-      add(login->uid, {login->device, peer.list},
+      add(login->uid, {login->device, peer.list}, login->device_id,
           peer.lost ? duty::unknown : duty::other_node);
     auto* gone = std::get_if<presence_gone>(&change);
     if (gone != nullptr && online_device{gone->connection}.node() == from)
@@ -75,13 +75,13 @@ std::vector<online_session> session_ledger::sessions_of(node_id node) const {
   std::vector<online_session> res;
   for (const auto& [key, x] : rows_)
     if (x.device.node() == node)
-      res.push_back({key.first, x.device});
+      res.push_back({key.first, x.device, x.device_id});
   return res;
 }
 
 void session_ledger::repeat_orphans() const {
   for (const auto& x : orphans_)
-    on_change({x.session.uid, x.session.device, false}, duty::unknown);
+    on_change(change_of(x.session, false), duty::unknown);
 }
 
 bool session_ledger::has_master(std::string_view uid) const {
@@ -92,21 +92,25 @@ bool session_ledger::has_master(std::string_view uid) const {
   return false;
 }
 
-void session_ledger::add(std::string_view uid, const row& x, duty whose) {
+void session_ledger::add(std::string_view uid, row x,
+                         std::string_view device_id, duty whose) {
+  if (keeps_device_ids)
+    x.device_id = device_id;
   auto is_new = false;
   edit(uid, [&] {
     is_new
       = rows_.insert_or_assign(session_key{uid, x.device.connection}, x).second;
   });
   if (is_new)
-    notify({uid, x.device, true}, whose);
+    notify({uid, x.device, true, 0, x.device_id}, whose);
 }
 
-session_ledger::row_iterator session_ledger::remove(row_iterator i,
-                                                    duty whose) {
-  const online_session gone{i->first.first, i->second.device};
+session_ledger::row_iterator session_ledger::remove(row_iterator i, duty whose,
+                                                    const session_end* end) {
+  const online_session gone{i->first.first, i->second.device,
+                            i->second.device_id};
   edit(gone.uid, [&] { i = rows_.erase(i); });
-  notify({gone.uid, gone.device, false}, whose);
+  notify({gone.uid, gone.device, false, 0, gone.device_id, end}, whose);
   return i;
 }
 
@@ -116,7 +120,7 @@ void session_ledger::apply_logout(const presence_gone& x) {
     return;
   if (logouts_.size() == logouts_max)
     logouts_.pop_front();
-  logouts_.push_back({{x.uid, i->second.device}, now_ms_});
+  logouts_.push_back({{x.uid, i->second.device, i->second.device_id}, now_ms_});
   remove(i, duty::other_node);
 }
 
@@ -135,7 +139,7 @@ void session_ledger::lose(node_id node) {
   auto was_there = [node](auto& x) { return x.session.device.node() == node; };
   for (auto& x : logouts_)
     if (was_there(x))
-      notify({x.session.uid, x.session.device, false}, duty::unknown);
+      notify(change_of(x.session, false), duty::unknown);
   std::erase_if(logouts_, was_there);
 }
 
@@ -145,7 +149,7 @@ void session_ledger::notify(const online_change& x, duty whose) {
   if (whose == duty::unknown) {
     if (orphans_.size() == logouts_max)
       orphans_.pop_front();
-    orphans_.push_back({{std::string{x.uid}, x.device}, now_ms_});
+    orphans_.push_back({session_of(x), now_ms_});
   }
   on_change(x, whose);
 }

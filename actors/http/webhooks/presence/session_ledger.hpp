@@ -39,6 +39,9 @@ public:
   /// Called after the result of `has_master` has changed from `had`.
   std::function<void(std::string_view uid, bool had)> on_master_change;
 
+  /// Only `user.session.status` needs them, and they take memory.
+  bool keeps_device_ids = false;
+
   void apply_own(const online_change& x);
   void apply_update(node_id from, const presence_update& x);
   void link_down(node_id node);
@@ -65,6 +68,7 @@ private:
     /// The number of the last full list that contained the session.
     std::uint32_t list = 0;
     bool linked = true;
+    std::string device_id = {};
   };
 
   struct peer_state {
@@ -83,8 +87,9 @@ private:
 
   template <class F>
   void edit(std::string_view uid, const F& change);
-  void add(std::string_view uid, const row& x, duty whose);
-  row_iterator remove(row_iterator i, duty whose);
+  void add(std::string_view uid, row x, std::string_view device_id, duty whose);
+  row_iterator remove(row_iterator i, duty whose,
+                      const session_end* end = nullptr);
   void apply_logout(const presence_gone& x);
   void remove_unlisted(node_id node);
   void lose(node_id node);

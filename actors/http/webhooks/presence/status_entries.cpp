@@ -33,7 +33,7 @@ bool status_entries::on_change(const online_change& x,
   if (orphans_.size() == orphans_max)
     return false;
   orphans_[session_key{x.uid, x.device.connection}]
-    = {x.device, now_ms_ + orphan_ms};
+    = {x.device, now_ms_ + orphan_ms, std::string{x.device_id}};
   return true;
 }
 
@@ -50,7 +50,7 @@ void status_entries::advance(std::int64_t contact_ms) {
   // their sessions.
   if (!in_cluster_ || now_ms_ >= session_ledger::grace_ms)
     for (; !lost_.empty() && to_.has_space(); lost_.pop_back())
-      restate(lost_.back().uid, lost_.back().device, true);
+      report_lost(lost_.back());
   if (now_ms_ < next_scan_ms_)
     return;
   next_scan_ms_ = now_ms_ + status_scan_ms;
@@ -60,7 +60,7 @@ void status_entries::advance(std::int64_t contact_ms) {
   for (auto i = orphans_.begin(); i != orphans_.end() && to_.has_space();) {
     auto leads = to_.leads_user(i->first.first);
     if (leads)
-      restate(i->first.first, i->second.device, true);
+      report_lost({i->first.first, i->second.device, i->second.device_id});
     auto done = leads || now_ms_ >= i->second.until_ms;
     i = done ? orphans_.erase(i) : std::next(i);
   }
@@ -69,7 +69,7 @@ void status_entries::advance(std::int64_t contact_ms) {
 void status_entries::queue(const online_change& x) {
   auto all = sessions_.devices(x.uid);
   auto of_flag = count_with_flag(all, x.device.flag);
-  if (!to_.queue({x, of_flag, all.size()}) || !in_cluster_)
+  if (!to_.queue({x, of_flag, all.size()}) || !in_cluster_ || !corrects_)
     return;
   auto& user = watches_[std::string{x.uid}];
   std::erase_if(user.last,
@@ -83,7 +83,7 @@ void status_entries::queue(const online_change& x) {
 /// login is therefore repeated.
 void status_entries::report_own(const online_change& x) {
   queue(x);
-  if (x.online)
+  if (x.online || !corrects_)
     return;
   for (auto& other : sessions_.devices(x.uid))
     if (other.flag == x.device.flag && other.node() != x.device.node())
@@ -103,6 +103,13 @@ void status_entries::restate(std::string_view uid, const online_device& device,
     queue({uid, device, false});
   if (other != all.end())
     queue({uid, *other, true});
+}
+
+void status_entries::report_lost(const online_session& x) {
+  if (corrects_)
+    return restate(x.uid, x.device, true);
+  const auto all = sessions_.devices(x.uid);
+  queue(change_of(x, has_connection(all, x.device.connection)));
 }
 
 void status_entries::review(std::string_view uid) {

@@ -9,7 +9,7 @@
 
 namespace jindou::actors::webhooks {
 
-/// One entry of `user.onlinestatus`.
+/// One entry of `user.onlinestatus` or `user.session.status`.
 struct status_entry {
   online_change change;
   /// The number of the user's sessions on all nodes. `of_flag` counts those
@@ -29,6 +29,9 @@ struct status_entry {
 ///
 /// A change that a lost node may not have reported is an *orphan*. Every node
 /// keeps it for some time, and the leader of the user's group reports it.
+///
+/// `user.session.status` describes single sessions. So it gets the changes and
+/// the orphans, but no entries that correct another one.
 class status_entries {
 public:
   /// How long a user is watched after the last entry. A link is closed after
@@ -46,8 +49,12 @@ public:
     std::function<bool(std::string_view uid)> leads_user;
   };
 
-  status_entries(const session_ledger& sessions, bool in_cluster, ports to)
-      : sessions_(sessions), in_cluster_(in_cluster), to_(std::move(to)) {
+  status_entries(const session_ledger& sessions, bool in_cluster, ports to,
+                 bool corrects = true)
+      : sessions_(sessions),
+        in_cluster_(in_cluster),
+        corrects_(corrects),
+        to_(std::move(to)) {
     // nop
   }
 
@@ -84,16 +91,19 @@ private:
   struct orphan {
     online_device device;
     std::int64_t until_ms = 0;
+    std::string device_id = {};
   };
 
   void queue(const online_change& x);
   void report_own(const online_change& x);
   void restate(std::string_view uid, const online_device& device,
                bool with_logout);
+  void report_lost(const online_session& x);
   void review(std::string_view uid);
 
   const session_ledger& sessions_;
   bool in_cluster_;
+  bool corrects_;
   ports to_;
   std::map<std::string, watch, std::less<>> watches_;
   by_session<orphan> orphans_;
