@@ -11,6 +11,7 @@
 #include "actors/http/api/guards/login_uid_rule.hpp"
 #include "actors/http/api/guards/tokenless_guard.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/v3/cache_calls.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/stored_token.hpp"
 #include "messages/text/visible_text.hpp"
@@ -221,6 +222,8 @@ public:
     const auto why = open || asks ? std::nullopt : guard_.objection_to(head);
     if (why)
       return {.answer = plain_rejection(403, *why)};
+    if (!found && is_cache_call(*options_.config, head))
+      return {.answer = {200, ok_json()}};
     if (!found)
       return {.answer = no_such_call(head)};
     if (open)
