@@ -87,7 +87,8 @@ void session_ledger::repeat_orphans() const {
 bool session_ledger::has_master(std::string_view uid) const {
   for (auto i = rows_.lower_bound(session_key_view{uid, 0});
        i != rows_.end() && i->first.first == uid; ++i)
-    if (i->second.linked && i->second.device.counts_as_online())
+    if (i->second.linked
+        && (counts_slaves || i->second.device.counts_as_online()))
       return true;
   return false;
 }

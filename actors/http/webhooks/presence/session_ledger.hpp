@@ -42,6 +42,9 @@ public:
   /// Only `user.session.status` needs them, and they take memory.
   bool keeps_device_ids = false;
 
+  /// If true, each session counts for `has_master`.
+  bool counts_slaves = false;
+
   void apply_own(const online_change& x);
   void apply_update(node_id from, const presence_update& x);
   void link_down(node_id node);
