@@ -29,7 +29,7 @@ told() { grep -o -m 1 " $2 [^ ]*" "$banners/$1" | cut -d ' ' -f 3; }
 
 is_whole() {
   [[ $(curl -s --noproxy '*' -m 2 "http://$(told "$1" monitor)/readyz") == \
-    '{"status":"ready"}' ]]
+    '{"status":"ready","ready":true}' ]]
 }
 
 # Repeats COMMAND until it succeeds. Exits if a node has exited. That node has

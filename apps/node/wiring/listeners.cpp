@@ -8,6 +8,7 @@
 #include "apps/node/wiring/files/disk_wiring.hpp"
 #include "apps/node/wiring/files/file_wiring.hpp"
 #include "apps/node/wiring/users/erasure_options.hpp"
+#include "messages/dialects.hpp"
 #include "messages/scheduling/scheduler.hpp"
 #include "storage/store_health.hpp"
 
@@ -57,8 +58,10 @@ actors::gateway_options node::impl::gateway_options_of() {
 
 actors::http::route_addresses node::impl::addresses() const {
   auto& from = config_->gateway;
-  auto with_ip = [&from, machine = machine_ip()](const std::string& addr) {
+  auto with_ip = [&, machine = machine_ip()](const std::string& addr) {
     auto told = told_address(addr, from.external_ip, machine);
+    if (has_rule(*config_, dialect_rule::route_has_request_host))
+      return told; // /route uses it only for a request without a host.
     if (told != addr && from.external_ip.empty())
       spdlog::info("[route-address] the listener on {} is advertised by /route "
                    "as {}. Set gateway.external-ip to change that address.",

@@ -92,7 +92,7 @@ async function settled(ids) {
     `${await memberList()}` === `${ids.map((id) => `${id} active yes 33`)}`);
   for (const id of ids)
     await until(`node ${id} to be ready`, async () =>
-      (await get(id, ':5300/readyz')).trim() === '{"status":"ready"}');
+      (await get(id, ':5300/readyz')).trim() === '{"status":"ready","ready":true}');
 }
 
 /** Checks that each node accepts clients and has all acknowledged messages. */

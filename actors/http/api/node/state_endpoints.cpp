@@ -1,29 +1,26 @@
 #include "actors/http/api/client/openapi/client_openapi.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/node/metrics_page.hpp"
+#include "actors/http/api/node/request_host.hpp"
 #include "actors/http/api/openapi.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/server/browser_request.hpp"
 #include "actors/http/server/query.hpp"
+#include "messages/dialects.hpp"
 
 namespace jindou::actors::http {
 
 namespace {
 
-std::string reason_json(std::string_view status, std::string_view name,
-                        const std::string& reason,
-                        const std::string& detail = {}) {
-  json_object x;
-  x.text("status", status).text(name, reason);
-  if (!detail.empty())
-    x.text("detail", detail);
-  return x.end();
+std::string unhealthy_json(const std::string& message) {
+  return json_object{}.text("status", "error").text("message", message).end();
 }
 
 http_answer health(const http_context& call) {
   auto reason = call.options.node.healthy();
   if (!reason.empty())
-    return {500, reason_json("error", "message", reason)};
+    return {500, unhealthy_json(reason)};
   return {200, R"({"status":"ok"})"};
 }
 
@@ -33,17 +30,21 @@ http_answer healthz(const http_context& call) {
   auto cause = call.options.node.healthy();
   if (cause.find("hanging") == std::string::npos)
     cause = "scheduler-stalled";
-  return {503, reason_json("error", "message", cause)};
+  return {503, unhealthy_json(cause)};
 }
 
 http_answer readyz(const http_context& call) {
-  auto reason = call.options.node.ready();
-  if (!reason.empty())
-    return {503, reason_json("not ready", "reason", reason,
-                             call.options.node.lacks())};
-  if (auto missing = call.options.node.missing(); !missing.empty())
-    return {200, reason_json("ready", "missing", missing)};
-  return {200, R"({"status":"ready"})"};
+  const auto& node = call.options.node;
+  const auto reason = node.ready();
+  const auto is_ready = reason.empty();
+  json_object x;
+  x.text("status", is_ready ? "ready" : "not ready");
+  if (!is_ready)
+    x.text("reason", reason);
+  if (auto more = is_ready ? node.missing() : node.lacks(); !more.empty())
+    x.text(is_ready ? "missing" : "detail", more);
+  x.json("ready", is_ready ? "true" : "false");
+  return {is_ready ? 200U : 503U, x.end()};
 }
 
 http_answer metrics_text(const http_context& call) {
@@ -76,12 +77,29 @@ http_answer backup_state(const http_context& call) {
   return {200, call.options.node.backup_state()};
 }
 
+/// Returns the address of a listener for `/route`. With the rule, the host of
+/// the request stands in for a listener on all interfaces.
+std::string routed_address(const http_context& call, const std::string& usual,
+                           const std::string& listener,
+                           const std::string& external) {
+  const auto& config = *call.options.config;
+  const auto& browser = call.request.browser;
+  if (browser && has_rule(config, dialect_rule::route_has_request_host)
+      && external.empty() && config.gateway.external_ip.empty()
+      && (listener.starts_with("0.0.0.0:") || listener.starts_with("[::]:")))
+    return with_request_host(usual, browser->host);
+  return usual;
+}
+
 json_object addresses_json(const http_context& call) {
   const auto& here = call.options.addresses;
   auto intranet = query_flag(call.request.query, "intranet").value_or(false);
+  const auto& x = call.options.config->gateway;
+  auto tcp = routed_address(call, here.tcp, x.tcp_addr, x.external_tcp_addr);
+  auto ws = routed_address(call, here.ws, x.ws_addr, x.external_ws_addr);
   return json_object{}
-    .text("tcp_addr", intranet ? here.intranet_tcp : here.tcp)
-    .text("ws_addr", intranet ? "" : here.ws)
+    .text("tcp_addr", intranet ? here.intranet_tcp : tcp)
+    .text("ws_addr", intranet ? "" : ws)
     .text("wss_addr", intranet ? "" : here.wss);
 }
 

@@ -168,12 +168,12 @@ TEST_F(routes_test, says_whether_the_node_is_ready) {
   options.node.ready = [reason] { return *reason; };
   options.node.healthy = options.node.ready;
   EXPECT_EQ(get("/readyz").status, 200u);
-  EXPECT_EQ(get("/readyz").body, R"({"status":"ready"})");
+  EXPECT_EQ(get("/readyz").body, R"({"status":"ready","ready":true})");
   EXPECT_EQ(get("/health").body, R"({"status":"ok"})");
   *reason = "no_leader";
   EXPECT_EQ(get("/readyz").status, 503u);
   EXPECT_EQ(get("/readyz").body,
-            R"({"status":"not ready","reason":"no_leader"})");
+            R"({"status":"not ready","reason":"no_leader","ready":false})");
   EXPECT_EQ(get("/health").status, 500u);
   EXPECT_EQ(get("/health").body, R"({"status":"error","message":"no_leader"})");
   EXPECT_EQ(get("/healthz").status, 200u);
