@@ -42,6 +42,7 @@ find_library(JINDOU_UTF8PROC utf8proc REQUIRED)
 find_library(JINDOU_ZSTD zstd REQUIRED)
 find_library(JINDOU_PUGIXML pugixml REQUIRED)
 find_library(JINDOU_CCTZ cctz REQUIRED)
+find_library(JINDOU_TOMLPLUSPLUS tomlplusplus REQUIRED)
 
 find_package(prometheus-cpp REQUIRED COMPONENTS core)
 find_package(CURL 7.87 REQUIRED)
@@ -61,7 +62,8 @@ jindou_room(actors MAY_USE jindou_messages CAF::openssl spdlog::spdlog jindou_as
                            prometheus-cpp::core CURL::libcurl ${JINDOU_PUGIXML})
 jindou_embed(jindou_actors actors/http/api/openapi.json HEADER actors/http/api/openapi.hpp
              FUNCTION jindou::actors::http::openapi_text)
-jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp)
+jindou_room(configs MAY_USE jindou_messages CAF::core spdlog::spdlog yaml-cpp
+                            ${JINDOU_TOMLPLUSPLUS})
 
 jindou_program(jindou-node node MAY_USE jindou_storage jindou_cluster jindou_actors
                                         jindou_configs ${JINDOU_SYSTEMD})

@@ -93,12 +93,12 @@ RUN /src/scripts/release/archive.sh /tmp/jindou.deb /archive
 FROM scratch AS archive
 COPY --from=archiving /archive /
 
-# Replaces the image of WuKongIM v2 in an existing deployment. Like that image,
+# Replaces the image of WuKongIM v2 or v3 in an existing deployment. Like the image of v2,
 # it runs as root and has no health check of its own.
 FROM installed AS drop-in
 COPY configs/docker/jindou-move-local /usr/bin/
-# Some deployments start v2's program by its path.
-RUN ln -s /usr/bin/jindou-node /home/app
+# Some deployments start WuKongIM's program by its path.
+RUN ln -s /usr/bin/jindou-node /home/app && ln -s /usr/bin/jindou-node /usr/local/bin/wukongim
 # The variable also applies to /home/app and to commands of `docker exec`.
 ENV JINDOU_WUKONGIM=true
 # A relative rootDir in wk.yaml starts here, as in v2's image.

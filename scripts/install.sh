@@ -30,7 +30,7 @@ done
 library_packages="libcaf-dev libssl-dev libsqlite3-dev libspdlog-dev libfmt-dev
   nlohmann-json3-dev libboost-dev prometheus-cpp-dev libsystemd-dev libgtest-dev libjemalloc-dev
   libcli11-dev libedit-dev libutf8proc-dev libyaml-cpp-dev libcurl4-openssl-dev libzstd-dev
-  libpugixml-dev libcctz-dev"
+  libpugixml-dev libcctz-dev libtomlplusplus-dev"
 clang_packages="clang-22 lld-22"
 build_packages="make ninja-build ccache curl $library_packages"
 # What serves on a system that lacks a package, or has a version that does not fit.

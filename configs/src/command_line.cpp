@@ -122,6 +122,10 @@ private:
       return ending{exit_ok, help()};
     // The message leaves out what follows '=', because it may be a secret.
     auto name = argument.substr(0, argument.find('='));
+    if (name == "-config") { // as WuKongIM v3 spells it
+      asked.from.v2.has_config_of_v3 = true;
+      return take("-" + std::string{argument});
+    }
     if (name != "-i" && name != "-d")
       return wrong_usage("unexpected argument '"
                          + std::string{name.substr(0, 60)} + "'");
@@ -267,7 +271,7 @@ ending misfit(config_error found, const request& asked,
 
 ending v2_flag_without_mode(const std::string& name) {
   return wrong_usage(
-    "--" + name + " is a flag of WuKongIM v2 and requires --wukongim"
+    "--" + name + " is a flag of WuKongIM and requires --wukongim"
     + (name == "config" ? ". Did you mean --config-file?" : ""));
 }
 

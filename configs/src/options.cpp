@@ -51,6 +51,10 @@ verdict check_section(const option_sections::node& x) {
     return about("node.data-dir", "must not be empty");
   if (x.memory_bytes_max != 0 && x.memory_bytes_max < 64 * option_sections::mib)
     return about("node.memory-bytes-max", "must be 0 or at least 64M");
+  if (x.v2_rules && x.v3_rules)
+    return about("node.v3-rules",
+                 "cannot be true together with node.v2-rules. The "
+                 "compatibility mode sets one of them for its file");
   return {};
 }
 

@@ -74,6 +74,7 @@ const std::map<std::string, names> may_use{
   {"messages/system", {"openssl", "boost"}},
   {"messages/wire", {"openssl", "nlohmann"}},
   {"configs", {"caf", "spdlog"}},
+  {"configs/src/wukongim/v3", {"nlohmann"}}, // v3's variables hold JSON
   {"storage", {"caf", "spdlog", "sqlite3.h"}},
   {"storage/backup/offsite", {"spdlog", "openssl", "nlohmann"}},
   {"cluster", {"caf", "spdlog"}},

@@ -41,9 +41,9 @@ void load_file(const std::string& path, configuration& to) {
     to.origins[key] = {.is = origin::kind::file, .file = path, .line = line};
 }
 
-/// Returns the settings of v2, or nothing outside the compatibility mode.
-std::optional<wk::translation> v2_settings(const sources& from,
-                                           configuration& to) {
+/// Returns the settings of WuKongIM, or nothing outside the compatibility mode.
+std::optional<wk::translation> wukongim_settings(const sources& from,
+                                                 configuration& to) {
   auto text = variable_value(from.variables, wukongim_variable);
   auto on = from.wukongim ? from.wukongim : parse_bool(text);
   if (!on && !text.empty())
@@ -155,15 +155,15 @@ std::optional<std::string> config_file_of(const sources& from) {
 
 configuration load(const sources& from) {
   configuration res;
-  auto v2 = v2_settings(from, res);
-  if (v2)
-    res.apply(v2->defaults);
+  auto mode = wukongim_settings(from, res);
+  if (mode)
+    res.apply(mode->defaults);
   if (auto path = config_file_of(from))
     load_file(*path, res);
   if (from.throw_away)
     keep_only_rules(res);
-  if (v2)
-    res.apply(v2->given);
+  if (mode)
+    res.apply(mode->given);
   res.apply(assignments_of(from.variables));
   res.apply(from.flags);
   if (from.throw_away)
@@ -173,10 +173,10 @@ configuration load(const sources& from) {
   apply_public_defaults(res, surroundings_of(from));
   auto& warnings = res.values.warnings;
   check_unknown_variables(from.variables, res);
-  for (auto& x : quoted_variable_warnings(from.variables, v2.has_value()))
+  for (auto& x : quoted_variable_warnings(from.variables, mode.has_value()))
     warnings.push_back(std::move(x));
-  if (v2)
-    wk::complete_mode(*v2, res);
+  if (mode)
+    wk::complete_mode(*mode, res);
   adjust_defaults_for_clients(res);
   adjust_defaults_for_moderation(res);
   complete_defaults(res);

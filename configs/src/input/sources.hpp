@@ -9,11 +9,13 @@
 
 namespace jindou::configs {
 
-/// The flags of WuKongIM v2, which the compatibility mode accepts.
+/// The flags of WuKongIM, which the compatibility mode accepts.
 struct wukongim_flags {
   std::optional<std::string> config;
   bool ignore_missing_config = false;
   std::string mode;
+  /// True if `config` comes from `-config`, with the single dash of v3.
+  bool has_config_of_v3 = false;
 };
 
 /// Everything that can give a value to an option.
@@ -33,10 +35,10 @@ struct sources {
 std::optional<std::string> config_file_of(const sources& from);
 
 /// Reads all sources. From the weakest to the strongest, they are: the
-/// defaults, v2's defaults, those of `node.public-url` and `--throw-away`, the
-/// file, wk.yaml, `WK_` variables, `JINDOU_` variables and flags. Those of v2
-/// count only in the compatibility mode. The caller still has to `validate` the
-/// result.
+/// defaults, WuKongIM's defaults, those of `node.public-url` and
+/// `--throw-away`, the file, WuKongIM's file, `WK_` variables, `JINDOU_`
+/// variables and flags. Those of WuKongIM count only in the compatibility mode.
+/// The caller still has to `validate` the result.
 configuration load(const sources& from);
 
 } // namespace jindou::configs

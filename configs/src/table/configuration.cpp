@@ -6,8 +6,8 @@
 namespace jindou::configs {
 
 std::string to_string(const origin& x) {
-  if (x.is == origin::kind::v2_default)
-    return "default of WuKongIM v2";
+  if (x.is == origin::kind::wukongim_default)
+    return "default of the compatibility mode";
   if (x.is == origin::kind::public_url)
     return "default with node.public-url";
   if (x.is == origin::kind::variable)
@@ -21,7 +21,7 @@ std::string to_string(const origin& x) {
 config_error located(config_error x, const origin& from) {
   if (from.is == origin::kind::variable)
     x.file = from.name;
-  if (from.is == origin::kind::v2_default
+  if (from.is == origin::kind::wukongim_default
       || from.is == origin::kind::public_url)
     x.file = to_string(from);
   if (from.is == origin::kind::file) {
@@ -43,7 +43,7 @@ void configuration::apply(std::span<const assignment> all) {
 
 bool configuration::is_given(const std::string& key) const {
   const auto i = origins.find(key);
-  return i != origins.end() && i->second.is != origin::kind::v2_default
+  return i != origins.end() && i->second.is != origin::kind::wukongim_default
          && i->second.is != origin::kind::public_url;
 }
 

@@ -12,7 +12,8 @@ namespace jindou::configs {
 /// Says where a value came from.
 struct origin {
   enum class kind : unsigned char {
-    v2_default,
+    /// A default of the compatibility mode.
+    wukongim_default,
     /// A default that `node.public-url` has changed.
     public_url,
     file,
@@ -20,8 +21,9 @@ struct origin {
     flag
   };
 
-  kind is = kind::v2_default;
-  /// The variable, the flag without its dashes, or the key in a wk.yaml.
+  kind is = kind::wukongim_default;
+  /// The variable, the flag without its dashes, or the key in a file of
+  /// WuKongIM.
   std::string name{};
   std::string file{};
   int line = 0;

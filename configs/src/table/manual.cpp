@@ -42,10 +42,11 @@ configuration:
                        reads no configuration file.
   --SECTION.KEY=VALUE  Set one option. This overrides the environment and the
                        file. A flag that is given twice takes the last value.
-  --wukongim           Run in the compatibility mode: read the wk.yaml and the
-                       WK_ variables of WuKongIM v2, and use its open defaults
-                       and its paths. The data goes to the subdirectory jindou
-                       of v2's rootDir.
+  --wukongim           Run in the compatibility mode: read the file and the
+                       WK_ variables of WuKongIM v2 or v3, and use its rules,
+                       open defaults and paths. The data goes to the
+                       subdirectory jindou of v2's rootDir or v3's
+                       node.data_dir.
   --throw-away         Run a node for tests: with free ports on loopback, a
                        temporary data directory and the defaults of
                        node.public-url, but without backups or rate limits. It
@@ -54,18 +55,21 @@ configuration:
                        of JSON. It ends with its parent process, and removes
                        its data directory.
 
-flags of WuKongIM v2 (only with --wukongim):
-  --config FILE        Read FILE instead of $HOME/wukongim/wk.yaml.
+flags of WuKongIM (only with --wukongim):
+  --config FILE        Read FILE instead of v2's $HOME/wukongim/wk.yaml, or v3's
+                       wukongim.toml in ., conf or /etc/wukongim. The ending
+                       .toml selects v3.
+  -config FILE         Read FILE as a file of v3, whatever its name is.
   -i, --ignoreMissingConfig
-                       Start even if that file does not exist.
+                       Start even if the file of v2 does not exist.
   --mode MODE          Set v2's mode. debug selects the log level debug.
   --noStdout           This flag has no effect.
 
 environment:
   JINDOU_SECTION_KEY   Set one option, such as JINDOU_NODE_DATA_DIR for
                        node.data-dir. This overrides the file and the settings
-                       of v2. A name that nearly matches an option is an error.
-                       Any other unknown variable causes a warning.
+                       of WuKongIM. A name that nearly matches an option is an
+                       error. Any other unknown variable causes a warning.
   JINDOU_CONFIG_FILE   The same as --config-file.
   JINDOU_WUKONGIM      If true, the same as --wukongim.
 

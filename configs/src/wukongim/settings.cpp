@@ -74,18 +74,14 @@ private:
   std::size_t bytes_ = 0;
 };
 
-/// Returns a hint if the line with a syntax error contains a typical leftover
-/// of copy and paste: a Markdown fence, a tab or a no-break space. Otherwise
-/// returns an empty string.
-std::string likely_cause(std::string_view text, int lines_before) {
-  for (; lines_before > 0; --lines_before)
-    text.remove_prefix(text.find('\n') + 1);
-  auto line = text.substr(0, text.find('\n'));
-  if (line.starts_with("```"))
-    return ". Remove the lines that start with ```";
-  if (line.find('\t') != line.npos || line.find("\u00a0") != line.npos)
+/// Returns advice for a syntax error in this line of a wk.yaml, or "".
+std::string likely_cause(std::string_view line) {
+  if (line.starts_with('[') || line.contains(" = "))
+    return ". If this is a TOML file of WuKongIM v3, name it with `--wukongim "
+           "-config FILE`";
+  if (line.contains('\t') && !line.starts_with("```"))
     return ". Replace tabs and no-break spaces with normal spaces";
-  return {};
+  return paste_hint(line);
 }
 
 /// Returns the key that v2 looks up in the variable `name`. v2 reads only names
@@ -100,6 +96,22 @@ std::string key_of_variable(const std::string& name) {
 
 } // namespace
 
+std::string_view line_of(std::string_view text, int lines_before) {
+  for (; lines_before > 0; --lines_before)
+    text.remove_prefix(text.find('\n') + 1);
+  return text.substr(0, text.find('\n'));
+}
+
+std::string paste_hint(std::string_view line) {
+  if (line.starts_with("```"))
+    return ". Remove the lines that start with ```";
+  if (line.contains("\u00a0"))
+    return ". Replace tabs and no-break spaces with normal spaces";
+  if (line.contains("\u201c") || line.contains("\u201d"))
+    return ". Replace the curly quotes with \"";
+  return {};
+}
+
 result<settings, config_error> read_settings(std::string_view text,
                                              const std::string& path,
                                              const environment& variables) {
@@ -113,7 +125,8 @@ result<settings, config_error> read_settings(std::string_view text,
   } catch (const YAML::Exception& e) {
     return config_error{.file = path,
                         .line = e.mark.line + 1,
-                        .text = e.msg + likely_cause(*plain, e.mark.line)};
+                        .text
+                        = e.msg + likely_cause(line_of(*plain, e.mark.line))};
   }
   // An empty string stays, because v2 reads it as false for a boolean.
   std::erase_if(all.found, [](const auto& x) {

@@ -9,7 +9,7 @@
 /// Reads the configuration of WuKongIM v2.
 namespace jindou::configs::wk {
 
-/// One setting of a wk.yaml file, or one `WK_` variable.
+/// One setting of a file of WuKongIM, or one `WK_` variable.
 struct setting {
   /// The form of a value. v2 converts each form by different rules.
   enum class form : unsigned char { string, yaml_scalar, yaml_list };
@@ -32,5 +32,12 @@ using settings = std::map<std::string, setting>;
 result<settings, config_error> read_settings(std::string_view text,
                                              const std::string& path,
                                              const environment& variables);
+
+/// Returns a line of `text`, without its end.
+std::string_view line_of(std::string_view text, int lines_before);
+
+/// Returns a hint if a line with a syntax error contains a typical leftover of
+/// copy and paste, such as a Markdown fence. Otherwise returns "".
+std::string paste_hint(std::string_view line);
 
 } // namespace jindou::configs::wk

@@ -2,21 +2,9 @@
 
 #include "configs/src/wukongim/values.hpp"
 
-#include <utility>
-
 namespace jindou::configs::wk {
 
 namespace {
-
-/// Converts a listen address to `ip:port`. For example, `tcp://:5100` becomes
-/// `0.0.0.0:5100`.
-std::string listen_address(const std::string& text) {
-  auto scheme = text.find("://");
-  auto x = text.substr(scheme == text.npos ? 0 : scheme + 3);
-  if (x.starts_with("localhost:"))
-    x.replace(0, x.find(':'), "127.0.0.1");
-  return x.starts_with(':') ? "0.0.0.0" + x : x;
-}
 
 std::string level_of_mode(const std::string& x) {
   return x == "debug" ? x : "info";
@@ -27,10 +15,6 @@ std::string level_of_number(const std::string& x) {
   if (n <= 2)
     return n == 2 ? "info" : "debug";
   return n == 3 ? "warn" : "error";
-}
-
-std::string log_file_in(const std::string& folder) {
-  return folder + "/jindou.log";
 }
 
 constexpr counterpart all_counterparts[]{
@@ -85,9 +69,7 @@ constexpr counterpart all_counterparts[]{
   {"demo.on", type::boolean, "demo.on", "true"},
 };
 
-/// Each row holds keys, separated by spaces, and the reason why they have no
-/// effect. A key that ends with `*` is a prefix.
-constexpr std::pair<std::string_view, std::string_view> all_remarks[]{
+constexpr remark_row all_remarks[]{
   {"external.autogetexternalip",
    "jindou does not look up its public address. Set external.ip"},
   {"cluster.serveraddr cluster.apiurl",
@@ -128,7 +110,12 @@ std::span<const counterpart> counterparts() {
 }
 
 std::string_view remark_on(std::string_view key) {
-  for (auto [keys, remark] : all_remarks)
+  return find_remark(all_remarks, key);
+}
+
+std::string_view find_remark(std::span<const remark_row> rows,
+                             std::string_view key) {
+  for (auto [keys, remark] : rows)
     for (const auto& x : items_of(keys))
       if (x.ends_with('*') ? key.starts_with(x.substr(0, x.size() - 1))
                            : key == x)

@@ -1,8 +1,7 @@
 #include "configs/src/wukongim/translation.hpp"
 
 #include "configs/src/parsers/scalar.hpp"
-#include "configs/src/table/value.hpp"
-#include "configs/src/wukongim/table.hpp"
+#include "configs/src/wukongim/translator.hpp"
 #include "configs/src/wukongim/values.hpp"
 #include "messages/peers/peer_address.hpp"
 #include "messages/text/text_encoding.hpp"
@@ -13,18 +12,6 @@
 namespace jindou::configs::wk {
 
 namespace {
-
-/// v2 takes PROXY headers from anyone. A client could then choose its own
-/// address, so jindou takes them only from private networks.
-constexpr auto private_networks
-  = "127.0.0.0/8,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,::1,fc00::/7";
-
-std::string comma_list(const std::vector<std::string>& items) {
-  std::string res;
-  for (const auto& x : items)
-    res += (res.empty() ? "" : ",") + x;
-  return res;
-}
 
 /// Converts `id@host` or `id@host:port` to an entry of `cluster.members`.
 std::string member_entry(std::string x) {
@@ -40,22 +27,20 @@ bool means_no(const std::string& text) {
 
 /// True if a value comes from a wk.yaml, a `WK_` variable or a default of v2.
 bool is_setting_of_v2(const origin& x) {
-  return x.is == origin::kind::v2_default || x.name.starts_with("WK_")
+  return x.is == origin::kind::wukongim_default || x.name.starts_with("WK_")
          || (x.is == origin::kind::file && !x.name.empty());
 }
 
-/// Reads the settings of the table into `read_`, applies the rules that involve
-/// several settings, and then writes the assignments.
-class translator {
+class v2_translator : translator {
 public:
-  explicit translator(settings all) {
+  explicit v2_translator(settings all) {
     for (const auto& row : counterparts())
       if (auto x = all.extract(lower_case(row.key));
           x && normalise(row, x.mapped()))
         read_.emplace(row.key, std::move(x.mapped()));
     for (const auto& [key, x] : all)
       if (!x.text.empty())
-        no_effect(x, remark_on(key));
+        note_ignored(x, remark_on(key));
   }
 
   translation run() && {
@@ -63,12 +48,8 @@ public:
     apply_retry_rule();
     apply_webhook_rules();
     apply_cluster_rules();
-    add_default("gateway.trusted-proxies", private_networks);
     add_default("node.v2-rules", "true");
     add_default("search.on", "true");
-    // v2 drops a rejected message, so back ends do not expect it to stop a
-    // channel. With the highest limit, an outage of weeks still skips nothing.
-    add_default("webhook.refusals-max", "1000000");
     // v2 has its demo page on by default, but its users cannot edit messages.
     add_default("demo.edits-on", "false");
     for (const auto& row : counterparts())
@@ -123,18 +104,10 @@ private:
                 + "\" and uses the default, and so does jindou");
     if (value.value_or(0) == 0)
       return false;
-    const auto& to = *find_option(row.option);
     // With a negative time, v2 never closes an idle connection.
     if (row.key == "connIdleTime" && *value < 0)
-      value = to.max + 1;
-    // Another node id would be another node, and the log level is a string.
-    auto allowed = row.option == "node.id" || row.convert != nullptr
-                     ? *value
-                     : std::clamp(*value, to.min, to.max);
-    if (allowed != *value)
-      warn(x, "is out of range, so jindou uses the nearest value. "
-                + full_name(to) + " must be " + render_bounds(to));
-    x.text = std::to_string(allowed) + (is_time ? "ns" : "");
+      value = find_option(row.option)->max + 1;
+    store_number(row, *value, x);
     return true;
   }
 
@@ -184,19 +157,10 @@ private:
     auto* focus = find("webhook.focusEvents");
     if (focus == nullptr)
       return;
-    auto events = items_of(focus->text);
-    auto unknown = [](const std::string& x) {
-      return x != "msg.notify" && x != "msg.offline" && x != "user.onlinestatus"
-             && x != "msg.stream" && x != "msg.edited" && x != "msg.deleted"
-             && x != "channel.changed" && x != "report.created"
-             && x != "poll.closed" && x != "msg.finished";
-    };
-    if (std::erase_if(events, unknown) > 0)
+    if (!keep_events(items_of(focus->text), *focus).empty())
       warn(*focus, "has an item that is not an event and has no effect. Write "
                    "msg.notify, msg.offline, user.onlinestatus, msg.edited or "
                    "msg.deleted, with spaces between them");
-    // An empty list would select the events of v2. msg.stream is never sent.
-    focus->text = events.empty() ? "msg.stream" : comma_list(events);
   }
 
   void apply_cluster_rules() {
@@ -233,60 +197,18 @@ private:
     return res;
   }
 
-  // -- results ----------------------------------------------------------------
-
-  void write(const counterpart& row) {
-    if (!row.otherwise.empty())
-      add_default(row.option, row.otherwise);
-    const auto* x = find(row.key);
-    if (x != nullptr && !row.option.empty())
-      res_.given.push_back(
-        {find_option(row.option),
-         row.convert != nullptr ? row.convert(x->text) : x->text, x->from});
-  }
-
-  void add_default(std::string_view name, std::string_view text) {
-    res_.defaults.push_back({find_option(name), std::string{text}, {}});
-  }
-
-  void warn(const setting& x, const std::string& text) {
-    res_.notes.push_back({x.from.name.substr(0, 100) + " " + text, true});
-  }
-
-  void no_effect(const setting& x, std::string_view why) {
+  void note_ignored(const setting& x, std::string_view why) {
     if (why.empty())
       return warn(x, "has no effect: it is not a setting of v2.2.5. Check its "
                      "spelling and, in a file, its indentation");
-    res_.notes.push_back(
-      {x.from.name.substr(0, 100) + " has no effect: " + std::string{why}});
+    no_effect(x, why);
   }
-
-  // -- access to the settings -------------------------------------------------
-
-  setting* find(std::string_view key) {
-    auto i = read_.find(key);
-    return i == read_.end() ? nullptr : &i->second;
-  }
-
-  std::optional<setting> take(std::string_view key) {
-    auto x = read_.extract(key);
-    return x ? std::optional{std::move(x.mapped())} : std::nullopt;
-  }
-
-  bool says(std::string_view key, std::string_view text) {
-    const auto* x = find(key);
-    return x != nullptr && x->text == text;
-  }
-
-  /// The keys are spelled as in the table.
-  std::map<std::string_view, setting> read_;
-  translation res_;
 };
 
 } // namespace
 
 translation translate(settings all) {
-  return translator{std::move(all)}.run();
+  return v2_translator{std::move(all)}.run();
 }
 
 void apply_token_default(configuration& to) {

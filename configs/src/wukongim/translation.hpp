@@ -1,6 +1,7 @@
 #pragma once
 
 #include "configs/src/wukongim/settings.hpp"
+#include "messages/dialects.hpp"
 
 #include <optional>
 #include <string>
@@ -15,12 +16,14 @@ struct note {
   bool needs_action = false;
 };
 
-/// The settings of v2, expressed as options.
+/// The settings of v2 or v3, expressed as options.
 struct translation {
+  dialect rules = dialect::v2;
   std::vector<assignment> defaults;
   std::vector<assignment> given;
   std::vector<note> notes;
-  /// The settings that v2 would read as the opposite of what they say.
+  /// The settings that stop the start, such as those that v2 would read as the
+  /// opposite of what they say.
   std::vector<config_error> errors;
   /// The plugins that may filter messages, separated by commas.
   std::string plugins;
@@ -28,6 +31,10 @@ struct translation {
   std::optional<setting> root_dir;
   std::optional<setting> data_dir;
   std::optional<setting> seed;
+  std::optional<setting> plugin_dir;
+  bool has_plugins_on = true;
+  /// False if v3 would have no HTTP API, so that jindou's keeps its token.
+  bool has_open_api = true;
 };
 
 /// Translates settings by the rules of v2. A value that v2 cannot read gives

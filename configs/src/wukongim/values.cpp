@@ -71,6 +71,18 @@ std::optional<std::int64_t> duration_of(std::string_view text) {
   return static_cast<std::int64_t>(negative ? -sum : sum);
 }
 
+std::string listen_address(const std::string& text) {
+  auto scheme = text.find("://");
+  auto x = text.substr(scheme == text.npos ? 0 : scheme + 3);
+  if (x.starts_with("localhost:"))
+    x.replace(0, x.find(':'), "127.0.0.1");
+  return x.starts_with(':') ? "0.0.0.0" + x : x;
+}
+
+std::string log_file_in(const std::string& folder) {
+  return folder + "/jindou.log";
+}
+
 std::vector<std::string> items_of(std::string_view text,
                                   std::string_view more) {
   auto separators = " \t\r\n" + std::string{more};

@@ -8,7 +8,8 @@
 #include <string_view>
 #include <vector>
 
-/// Parses single values by the rules of WuKongIM v2. Pure.
+/// Parses single values by the rules of WuKongIM v2. v3 shares most of them.
+/// Pure.
 namespace jindou::configs::wk {
 
 /// Returns nothing for a value that v2 reads as false although it does not say
@@ -22,6 +23,13 @@ std::optional<std::int64_t> number_of(std::string text);
 /// counts nanoseconds. Returns nothing for a value that v2 cannot read.
 /// Units: nanoseconds.
 std::optional<std::int64_t> duration_of(std::string_view text);
+
+/// Converts a listen address to `ip:port`. For example, `tcp://:5100` becomes
+/// `0.0.0.0:5100`.
+std::string listen_address(const std::string& text);
+
+/// Returns the path of jindou's log file in WuKongIM's folder for logs.
+std::string log_file_in(const std::string& folder);
 
 /// Splits a list at white space and at the bytes of `more`.
 std::vector<std::string> items_of(std::string_view text,
