@@ -1,5 +1,6 @@
 #include "apps/node/move/move_check.hpp"
 
+#include "apps/node/move/v3_folder.hpp"
 #include "apps/node/start/store_fault.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/log/state/duplicate_window.hpp"
@@ -131,9 +132,12 @@ move_verdict judge_move(const move_facts& x) {
   return move_verdict::moved;
 }
 
-move_check::move_check(const configs::options& x) : dir_(x.node.data_dir) {
+move_check::move_check(const configs::options& x)
+    : dir_(x.node.data_dir),
+      rejection_(rejection_for_v3_data(x)),
+      v3_warning_(warning_for_v3_data(x)) {
   auto v2 = find_v2_files(x);
-  if (!v2)
+  if (!v2 || !rejection_.empty())
     return;
   move_facts facts{.v2 = *std::move(v2),
                    .receives = x.node.receive_move,
@@ -178,6 +182,8 @@ void move_check::conclude(const move_facts& x) {
 void move_check::accept() const {
   if (!warning_.empty())
     spdlog::warn("[v2-data-nearby] {}.", warning_);
+  if (!v3_warning_.empty())
+    spdlog::warn("[v3-data-nearby] {}.", v3_warning_);
   if (note_.empty())
     return;
   if (auto done = write_move_note(dir_, note_); !done)
@@ -193,7 +199,7 @@ std::string restore_rejection(const configs::options& x) {
     = !storage::data_folder::unlocked(x.node.data_dir).sign().empty();
   return v2 && v2->shares_folder && !had_store
            ? subfolder_advice(x.node.data_dir)
-           : "";
+           : rejection_for_v3_data(x);
 }
 
 } // namespace jindou::app

@@ -6,7 +6,7 @@
 #include <string>
 
 /// Keeps a node beside the data of WuKongIM v2 from serving clients before that
-/// data has been moved into its store.
+/// data has been moved into its store. It also applies the check of v3's data.
 namespace jindou::app {
 
 /// What a start finds in a data directory beside the data of v2.
@@ -57,7 +57,7 @@ public:
 
   /// What the operator must know about an allowed start, or "".
   const std::string& warning() const {
-    return warning_;
+    return warning_.empty() ? v3_warning_ : warning_;
   }
 
   /// Logs the warning, and writes the file `beside-v2` for later starts. Call
@@ -70,6 +70,7 @@ private:
   std::string dir_;
   std::string rejection_;
   std::string warning_;
+  std::string v3_warning_;
   /// The new content of the file, or "" if it stays as it is.
   std::string note_;
 };
