@@ -10,6 +10,7 @@ build/bin/jindou-node --manual >configs/node.conf
 node scripts/docs/api-reference.mjs
 node scripts/docs/metrics-reference.mjs
 node scripts/docs/limits-reference.mjs
+node scripts/docs/dialects-table.mjs
 node scripts/docs/alert-texts.mjs
 node scripts/docs/cause-texts.mjs
 node scripts/docs/late-writes.mjs
