@@ -61,16 +61,23 @@ export class NodeProcess {
     return node;
   }
 
-  async run() {
-    this.output = '';
-    this.exit = undefined;
-    this.child = spawn(this.program, [
+  /** The options that say where the node keeps its data, and where it listens. */
+  placeOptions() {
+    return [
       `--node.data-dir=${this.dataFolder}`,
       '--gateway.tcp-addr=127.0.0.1:0',
       '--gateway.ws-addr=127.0.0.1:0',
       '--http.addr=127.0.0.1:0',
       `--monitor.addr=${this.monitorIp}:0`,
       '--inspection.addr=127.0.0.1:0',
+    ];
+  }
+
+  async run() {
+    this.output = '';
+    this.exit = undefined;
+    this.child = spawn(this.program, [
+      ...this.placeOptions(),
       ...this.appliersOptions(),
       ...this.options,
     ], { ...this.user, env: withPauses({ ...process.env, ...this.env }) });
