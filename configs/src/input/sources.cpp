@@ -94,6 +94,10 @@ void adjust_defaults_for_clients(configuration& x) {
     change_default(x, "auth.visitors-on", "true", dialect_option);
   if (has_rule(x.values, dialect_rule::streams_have_no_timeout))
     change_default(x, "channel.stream-timeout", "0s", dialect_option);
+  if (has_rule(x.values, dialect_rule::history_has_floor))
+    change_default(x, "client-api.history", "since-join", dialect_option);
+  if (has_rule(x.values, dialect_rule::channel_id_is_peer))
+    change_default(x, "http.peer-channel-id", "true", dialect_option);
   if (x.values.client_api.closed_on)
     change_default(x, "auth.whitelist-off-of-person", "false",
                    "client-api.closed-on");

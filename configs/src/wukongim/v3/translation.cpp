@@ -53,8 +53,6 @@ public:
   translation run() && {
     res_.rules = dialect::v3;
     add_default("node.v3-rules", "true");
-    // The client API must not show the history that v3 hides.
-    add_default("client-api.history", "since-join");
     check_required_settings();
     check_missing_features();
     apply_listener_rules();
