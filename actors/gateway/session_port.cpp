@@ -202,14 +202,6 @@ std::optional<unacked_recv> session_port::acknowledge(message_id id) {
   return unacked_.take(id);
 }
 
-void session_port::acknowledge_all(const std::vector<message_id>& ids) {
-  loop_->stats().add(counter::recvacks, ids.size());
-  loop_->options().traces->acked(id_, ids);
-  std::lock_guard guard{mx_};
-  for (auto id : ids)
-    unacked_.acknowledge(id);
-}
-
 std::vector<unacked_recv> session_port::take_due(std::int64_t before_ms,
                                                  std::int64_t now_ms,
                                                  unsigned attempts_max) {
@@ -313,8 +305,13 @@ void session_port::hand_over(client_input::batch x, std::int64_t read_us) {
     for (auto& request : x.requests)
       requests_->add(std::move(request));
   }
-  if (!x.cut.acks.empty())
-    acknowledge_all(x.cut.acks);
+  if (const auto& ids = x.cut.acks; !ids.empty()) {
+    loop_->stats().add(counter::recvacks, ids.size());
+    loop_->options().traces->acked(id_, ids);
+    const std::lock_guard guard{mx_};
+    for (auto id : ids)
+      unacked_.acknowledge(id);
+  }
   // The response is queued first, because clients ignore earlier events. This
   // thread writes it only later, so the client misses no event after it.
   for (const bool wanted : x.cut.opt_ins) {

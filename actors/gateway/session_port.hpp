@@ -161,7 +161,6 @@ private:
   void overflow(guard_type guard);
   void queue_last_frames(guard_type guard, shared_bytes frames,
                          std::chrono::milliseconds linger);
-  void acknowledge_all(const std::vector<message_id>& ids);
   void deliver(user_batch x, std::int64_t read_us = 0);
   void on_failure(const user_batch& x, errc outcome);
 
