@@ -103,11 +103,26 @@ json_object addresses_json(const http_context& call) {
     .text("wss_addr", intranet ? "" : here.wss);
 }
 
+constexpr auto other_route_text = "node_id names another node: ask that one";
+
+/// v3 returns the addresses of that node, which this one does not know.
+bool asks_for_other_route(const http_context& call) {
+  for (auto name : {"node_id", "nodeId", "nodeID"})
+    if (auto id = query_value(call.request.query, name).value_or("");
+        !id.empty() && id != std::to_string(call.options.own_id))
+      return true;
+  return false;
+}
+
 http_answer route_one(const http_context& call) {
+  if (asks_for_other_route(call))
+    return plain_rejection(400, other_route_text);
   return {200, addresses_json(call).end()};
 }
 
 json_response route_batch(http_call& call, std::vector<std::string> uids) {
+  if (asks_for_other_route(call))
+    co_return invalid_request(other_route_text);
   co_return "[" + addresses_json(call).array("uids", uids, json_text).end()
     + "]";
 }

@@ -35,5 +35,12 @@ TEST_F(route_host_test, follows_the_request_only_for_an_open_listener_of_v3) {
   EXPECT_TRUE(get("/route").body.contains("10.0.0.5:5100"));
 }
 
+TEST_F(route_host_test, gives_no_own_address_for_another_node) {
+  options.own_id = 2;
+  EXPECT_EQ(get("/route?node_id=2").status, 200U);
+  EXPECT_EQ(get("/route?nodeID=3").status, 400U);
+  EXPECT_EQ(post("/route/batch?node_id=3", "[]").status, 400U);
+}
+
 } // namespace
 } // namespace jindou::actors::http
