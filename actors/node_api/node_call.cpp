@@ -288,8 +288,8 @@ result<submit_outcome> outcome_of_submit(const submit_batch* back, errc e) {
   if (back == nullptr || back->items.empty())
     return errc::lost;
   const auto& item = back->items[0];
-  return submit_outcome{item.verdict, item.message_id, item.cause, item.wait_ms,
-                        item.veto_reason};
+  return submit_outcome{item.verdict, item.message_id,  item.cause,
+                        item.wait_ms, item.veto_reason, item.seq};
 }
 
 } // namespace

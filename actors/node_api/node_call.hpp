@@ -30,6 +30,8 @@ struct submit_outcome {
   std::uint32_t wait_ms = 0;
   /// See `submit_item::veto_reason`.
   std::uint8_t veto_reason = 0;
+  /// It is 0 unless the message is stored.
+  message_seq seq = 0;
 };
 
 /// Returns the indexes of `groups` in lists of at most `most`. All indexes of a

@@ -11,6 +11,7 @@ namespace jindou::command::channel_flags {
 constexpr std::uint32_t large = 1;
 constexpr std::uint32_t ban = 2;
 constexpr std::uint32_t disband = 4;
+/// It has an effect only in the channel (uid, person). See `chat_send_ban`.
 constexpr std::uint32_t send_ban = 8;
 constexpr std::uint32_t allow_stranger = 16;
 /// The channel has a stored record of its settings. A channel that has only
@@ -57,7 +58,7 @@ constexpr std::uint32_t has_notes = 524'288;
 /// changes this flag.
 constexpr std::uint32_t final_messages = 1'048'576;
 /// Every user may listen to the channel. Only `flags_put` changes this flag and
-/// all higher ones.
+/// the next three.
 constexpr std::uint32_t public_read = 2'097'152;
 /// With `public_read`, every user may also write in the group.
 constexpr std::uint32_t public_write = 4'194'304;
@@ -65,6 +66,9 @@ constexpr std::uint32_t public_write = 4'194'304;
 constexpr std::uint32_t readers_react = 8'388'608;
 /// The group has a `slow_mode_row`. Without this flag, no code looks for it.
 constexpr std::uint32_t slowed = 16'777'216;
+/// Nobody can write in the channel, not even the back end. Only `send_ban_put`
+/// changes this flag.
+constexpr std::uint32_t chat_send_ban = 33'554'432;
 
 enum class setter : std::uint8_t { back_end, administrators };
 
@@ -89,6 +93,7 @@ constexpr auto group_flags = std::to_array<group_flag>({
   {"public_read", public_read},
   {"public_write", public_write},
   {"readers_react", readers_react, setter::administrators},
+  {"send_ban", chat_send_ban},
 });
 
 /// Returns the `group_flags` that `who` may set.
@@ -99,9 +104,9 @@ constexpr std::uint32_t settable_by(setter who) {
   return res;
 }
 
-/// The flags of `flags_put`. The lower ones keep their released commands.
+/// The flags of `flags_put`. The others have their own commands.
 constexpr std::uint32_t switches
-  = settable_by(setter::back_end) & ~(public_read - 1);
+  = settable_by(setter::back_end) & ~(public_read - 1) & ~chat_send_ban;
 
 /// Returns the marks that belong to the bits of `flags`.
 constexpr std::uint32_t marks_of(std::uint32_t flags) {

@@ -2,9 +2,10 @@
 
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/notes_id.hpp"
-#include "messages/options.hpp"
+#include "messages/dialects.hpp"
 #include "messages/policy/attention.hpp"
 #include "messages/policy/audience.hpp"
+#include "messages/policy/closed_chat.hpp"
 #include "messages/policy/guests.hpp"
 #include "messages/policy/read_rule.hpp"
 #include "messages/policy/send_rights.hpp"
@@ -97,8 +98,14 @@ struct rules {
     if (has_tenants(options) && asks_lists() && peer.empty()
         && !member.subscribed && !member.observer && !writes_as_watcher())
       return unless_system(of_stranger());
-    if (const auto e = of_closed_chat(); e != errc::none)
-      return by_chat(e);
+    if (lacks_group())
+      return unless_system({errc::not_found, rejection_cause::unknown_group});
+    const auto closed
+      = of_closed_for_sender(chat, member.flags, is_trusted(), options);
+    if (closed == errc::banned && spares_system())
+      return unless_system(closed);
+    if (closed != errc::none)
+      return {closed};
     const auto asks_peer = !peer.empty() && !facts.peer_is_system;
     if (asks_peer && lacks(fact::peer))
       return need(fact::peer);
@@ -136,15 +143,12 @@ struct rules {
              : granted;
   }
 
-  /// As in WuKongIM v2, the channels of services ignore these two flags.
-  errc of_closed_chat() const {
-    using namespace channel_type;
-    if (const auto x = chat.type;
-        x == info || x == customer_service || x == visitors || x == agent)
-      return errc::none;
-    if (has(flag::ban))
-      return errc::banned;
-    return member.is_disbanded() ? errc::disbanded : errc::none;
+  /// Notes do not count, so that no error shows whether a ticket has them.
+  bool lacks_group() const {
+    return !has(flag::exists) && chat.type == channel_type::group
+           && has_rule(options, dialect_rule::unknown_group_has_reason)
+           && what == action::send && !facts.is_preview && !member.subscribed
+           && !is_trusted() && ticket_of_notes(chat).empty();
   }
 
   ruling of_peer(std::string_view peer) const {
@@ -155,7 +159,9 @@ struct rules {
     const auto is_staff = chat.type != channel_type::person
                           && (member.subscribed || !lists.allows_some);
     if (options.auth.whitelist_off_of_person || lists.allowed || is_staff
-        || share_tenant(options, uid, peer))
+        || share_tenant(options, uid, peer)
+        || (lists.allows_strangers
+            && has_rule(options, dialect_rule::allow_stranger_has_effect)))
       return {};
     if (tenant_of(options, uid).empty() && tenant_of(options, peer).empty())
       return {errc::not_allowed};
@@ -210,6 +216,10 @@ struct rules {
       return by_chat(e);
     if (facts.is_preview && member.is_disbanded())
       return {{errc::disbanded}};
+    // All members would see the pin or the name, so they count as writing.
+    if (has(flag::chat_send_ban)
+        && (what == action::pin || what == action::change_profile))
+      return {of_send_ban(member.flags)};
     return is_turned_off(member) ? groups_off : of_user();
   }
 
@@ -293,8 +303,8 @@ struct rules {
     if (const auto reading = of_reading();
         reading.why == errc::none || !is_public_to_user())
       return reading;
-    if (const auto e = of_closed_chat(); e != errc::none)
-      return by_chat(e);
+    if (const auto why = of_closed_chat(chat, member.flags); why != errc::none)
+      return {why};
     return member.barred ? decision{is_barred} : granted;
   }
 
@@ -304,8 +314,8 @@ struct rules {
     if (const auto reading = of_reading();
         reading.why != errc::none && !(has(flag::public_read) && is_in_reach()))
       return reading;
-    if (const auto e = of_closed_chat(); e != errc::none)
-      return by_chat(e);
+    if (const auto why = of_closed_chat(chat, member.flags); why != errc::none)
+      return {why};
     if (member.denied)
       return {{errc::denied}};
     return {{passes_allow_list() || member.subscribed ? errc::none
@@ -327,8 +337,14 @@ struct rules {
   // -- the facts --------------------------------------------------------------
 
   decision of_user() const {
-    return lacks(fact::bans) ? need(fact::bans)
-                             : decision{of_bans(facts.user_flags)};
+    if (lacks(fact::bans))
+      return need(fact::bans);
+    const auto spared = is_trusted() && spares_system() ? flag::ban : 0;
+    return {of_bans(facts.user_flags & ~spared)};
+  }
+
+  bool spares_system() const {
+    return has_rule(options, dialect_rule::ban_spares_system);
   }
 
   bool lacks(unsigned one) const {
@@ -371,16 +387,6 @@ struct rules {
 decision decide(action what, const channel_key& chat, std::string_view uid,
                 const chat_facts& facts, const option_values& options) {
   return rules{what, chat, uid, facts, options}.result();
-}
-
-ruling of_bans(std::uint32_t user_flags) {
-  if ((user_flags & flag::ban) != 0)
-    return {errc::banned};
-  if ((user_flags & flag::send_ban) == 0)
-    return {};
-  return {errc::send_banned, (user_flags & flag::muted_by_moderator) != 0
-                               ? rejection_cause::muted
-                               : rejection_cause::none};
 }
 
 } // namespace jindou::policy

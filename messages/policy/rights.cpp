@@ -15,6 +15,8 @@ std::string_view word_for(const ruling& x, bool is_like_send) {
     return "not_member";
   case errc::banned:
   case errc::send_banned:
+    if (x.cause == rejection_cause::channel_send_banned)
+      return "channel_send_banned";
     return x.cause == rejection_cause::channel_banned ? "channel_banned"
                                                       : "user_banned";
   case errc::disbanded:

@@ -38,12 +38,22 @@ std::string header_lines_for(const api_error& x) {
   return waits ? retry_after_line(x) : std::string{};
 }
 
+/// The header is a constant, because `text` can have words of the caller.
+http_answer with_hint(http_answer x, std::string_view text) {
+  x.body = json_object{}.text("error", text).members_of(x.body).end();
+  if (x.status == 400)
+    x.header_lines = "X-WK-Error-Hint: see the field error in the body\r\n";
+  return x;
+}
+
 http_answer in_manager_form(const api_error& x, error_form form,
                             error_outcome outcome) {
   const auto text = x.detail.empty() ? x.text : x.text + ": " + x.detail;
   switch (form) {
   case error_form::coded:
     return {x.status, coded_error_json(x, text, outcome)};
+  case error_form::hinted:
+    return with_hint({x.status, coded_error_json(x, text, outcome)}, text);
   case error_form::plugin_failed:
     return plain_rejection(502, text, outcome);
   case error_form::plugin_missing:

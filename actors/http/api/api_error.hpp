@@ -58,6 +58,9 @@ enum class error_form : std::uint8_t {
   plugin_failed,
   /// As v2 reports that the plugin is missing: 400, and 404 in the body.
   plugin_missing,
+  /// Like `coded`, with the member `error` and the hint of WuKongIM v3. A row
+  /// with this form has `v2` without the rule `send_has_v3_response`.
+  hinted,
 };
 
 /// `may_have_written` comes from `node_call::writes`.

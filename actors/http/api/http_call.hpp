@@ -11,6 +11,7 @@
 #include "actors/node_api/access/policy_reads.hpp"
 #include "actors/node_api/node_call.hpp"
 #include "messages/chat/reactions/reaction_queries.hpp"
+#include "messages/dialects.hpp"
 
 #include <map>
 #include <memory>
@@ -125,7 +126,11 @@ struct http_call : node_call, http_context {
 
   /// JavaScript would round a message id that is a number.
   id_form ids() const {
-    return dialect == api_dialect::client ? id_form::text : id_form::number;
+    if (dialect == api_dialect::client)
+      return id_form::text;
+    return has_rule(*options.config, dialect_rule::system_sender_is_named)
+             ? id_form::v3
+             : id_form::number;
   }
 
   /// Limits a page size to that of a user. 0 means no limit.

@@ -12,8 +12,10 @@
 #include "actors/http/api/guards/tokenless_guard.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/v3/cache_calls.hpp"
+#include "actors/http/api/v3/reserved_types.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/sessions/stored_token.hpp"
+#include "messages/dialects.hpp"
 #include "messages/text/visible_text.hpp"
 
 #include <exception>
@@ -151,12 +153,21 @@ void log_call(const http_call& call, unsigned status) {
                 call.request.method, visible(call.request.path), status);
 }
 
+error_form error_form_of(const route& row, const option_values& options) {
+  return row.errors == error_form::hinted
+             && !has_rule(options, dialect_rule::send_has_v3_response)
+           ? error_form::v2
+           : row.errors;
+}
+
 waiting<api_result> run_handler(const route& row, http_call& call) {
   if (row.errors == error_form::coded && !row.takes_large_body
       && call.request.body.size() > coded_body_bytes_max)
     co_return invalid_request("the body is larger than 2 MiB");
   if (row.handler.plain != nullptr)
     co_return row.handler.plain(call);
+  if (has_rule(*call.options.config, dialect_rule::reserved_types_are_rejected))
+    CO_TRY(co_await need_no_reserved_type(call));
   co_return co_await run_with_read_rule(row, call);
 }
 
@@ -185,7 +196,7 @@ waiting<http_answer> run_for_manager(const route& row, http_call& call) {
       co_return failure_of(call, noted.error());
   if (row.has_epoch && lacks_epoch(call))
     co_await learn_epoch(call);
-  call.errors = row.errors;
+  call.errors = error_form_of(row, *call.options.config);
   auto done = co_await run_handler(row, call);
   auto res = done ? *std::move(done) : failure_of(call, done.error());
   if (row.has_epoch)

@@ -14,6 +14,7 @@
 #include "messages/chat/users/exempt_users.hpp"
 #include "messages/limits.hpp"
 #include "messages/metrics/counter.hpp"
+#include "messages/policy/closed_chat.hpp"
 #include "messages/policy/guests.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/policy/read_rule.hpp"
@@ -294,6 +295,12 @@ step user_state::check_limits(sending& x) {
       verdict = verdict_on_size(*x.frames[i], x.items[i], self.uid_);
     if (verdict == errc::none)
       verdict = verdict_on_names(*x.frames[i], is_strict);
+    if (const auto why = policy::of_channel_type(x.frames[i]->channel_type,
+                                                 *self.services_->config);
+        verdict == errc::none && why != errc::none) {
+      verdict = why.error;
+      x.items[i].cause = why.cause;
+    }
     if (verdict == errc::none && x.who && x.who->without_token
         && !may_send_without_token(*x.frames[i], self.uid_))
       verdict = errc::forbidden_channel;

@@ -208,6 +208,8 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
   for (const auto& message : std::views::reverse(found.messages))
     if (message.seq > show.after && recents.size() < show.count)
       recents.push_back(&message);
+  // WuKongIM v3 does not name the system account here.
+  const auto ids = show.ids == id_form::v3 ? id_form::number : show.ids;
   json_object res;
   res.text("channel_id", shown_to(uid, of.channel))
     .number("channel_type", of.channel.type);
@@ -222,7 +224,7 @@ std::string conversation_json(std::string_view uid, const conversation_view& of,
     .number("version", none ? of.updated * 1'000'000 : seconds * 1'000'000'000)
     .array("recents", recents,
            [&](auto* x) {
-             return message_json(of.channel, *x, streams, reader, show.ids);
+             return message_json(of.channel, *x, streams, reader, ids);
            })
     .end();
 }

@@ -9,6 +9,7 @@
 #include "actors/http/api/render_aside.hpp"
 #include "actors/http/api/routes.hpp"
 #include "actors/http/api/v3/history/read_checks.hpp"
+#include "actors/http/api/v3/send_response.hpp"
 #include "actors/node_api/reads.hpp"
 #include "messages/dialects.hpp"
 
@@ -95,6 +96,10 @@ json_response send_with_sender(http_call& call, send_request request) {
     co_return invalid_request(
       "a one-to-one message needs from_uid, because no chat list has the chat "
       "with the system account. Send it from an account of your own");
+  // Only a program for jindou sends `once`, and it expects an error.
+  if (!request.once
+      && has_rule(*call.options.config, dialect_rule::send_has_v3_response))
+    co_return co_await send_with_reason(call, std::move(request));
   co_return co_await send_message(call, std::move(request));
 }
 
@@ -120,7 +125,8 @@ std::span<const route> message_routes() {
     {"event_summary_mode"}, {"reactions_max"},
   };
   static constexpr route rows[]{
-    route::write("/message/send", steps<parse_send, send_with_sender>),
+    route::write("/message/send", steps<parse_send, send_with_sender>)
+      .with(&route::errors, error_form::hinted),
     route::write("/message/sendbatch", steps<parse_send_batch, send_to_each>),
     route::read("/channel/messagesync", steps<parse_sync, sync_checked>)
       .with_epoch()

@@ -116,7 +116,7 @@ json_object channel_json(const channel_key& x) {
 std::string message_json(const channel_key& channel, const stored_message& x,
                          const shown_streams& streams, std::string_view reader,
                          id_form ids) {
-  auto from = shown_sender(x);
+  auto from = ids == id_form::v3 ? x.body.from_uid : shown_sender(x);
   auto peer = peer_channel_id(channel, reader);
   auto id = peer.empty() ? shown_channel_id(channel, from) : peer;
   message_form form{from, id, channel.type, ids};

@@ -17,8 +17,9 @@ using shown_streams = std::map<message_seq, std::string>;
 /// Adds the members of a JSON object to those of the message `seq`.
 void add_shown_members(shown_streams& to, message_seq seq, std::string object);
 
-/// How the member `message_id` is written.
-enum class id_form : std::uint8_t { number, text };
+/// How the member `message_id` is written. `v3` is like `number`, and also
+/// shows the uid of the system account, which is otherwise empty.
+enum class id_form : std::uint8_t { number, text, v3 };
 
 /// Adds `message_id` and `message_idstr`.
 void add_message_id(json_object& to, message_id id, id_form form);

@@ -15,18 +15,20 @@ namespace {
 void add_message(submit_batch& to, const send_request& request,
                  std::string_view number) {
   byte_vector block;
-  block.reserve(number.size() + request.payload.size());
-  for (auto text : {number, std::string_view{request.payload}})
+  block.reserve(number.size() + request.topic.size() + request.payload.size());
+  for (auto text : {number, std::string_view{request.topic},
+                    std::string_view{request.payload}})
     block.insert(block.end(), as_bytes(text).begin(), as_bytes(text).end());
   to.frames = shared_bytes{std::move(block)};
   to.plain = to.frames;
   auto all = as_text(to.frames.span());
   submit_item item;
   item.flags = request.flags;
-  item.setting = request.stream ? wire::setting::stream : std::uint8_t{0};
+  item.setting = request.setting;
   item.expire = request.expire;
   item.client_msg_no = all.substr(0, number.size());
-  item.payload = all.substr(number.size());
+  item.topic = all.substr(number.size(), request.topic.size());
+  item.payload = all.substr(number.size() + request.topic.size());
   item.replaced = request.sorted_checksum != 0;
   item.sent_checksum = request.sorted_checksum;
   to.items.push_back(item);

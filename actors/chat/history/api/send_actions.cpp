@@ -8,6 +8,7 @@
 #include "actors/http/api/guards/before_send.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/json/sorted_json.hpp"
+#include "actors/http/api/v3/sender_checks.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/try.hpp"
 #include "messages/catalog/command.hpp"
@@ -42,14 +43,20 @@ bool has_failed(errc verdict, bool with_refusals) {
   return verdict != errc::none && (with_refusals || !is_refusal(verdict));
 }
 
-/// Returns the error for a channel that takes no message from the back end.
-std::optional<api_error> error_of_closed_channel(errc verdict) {
+/// Returns the error for a message that the policy has rejected.
+std::optional<api_error> error_of_rejection(errc verdict) {
+  if (verdict == errc::send_banned)
+    return api_error{403, "send_banned",
+                     "the channel or the sender has a send ban"};
   if (verdict == errc::banned)
     return api_error{403, "channel_banned", "the channel is banned"};
   if (verdict == errc::disbanded)
     return api_error{403, "channel_disbanded", "the channel is disbanded"};
   if (verdict == errc::not_found)
     return api_error{404, "channel_not_found", "the group does not exist"};
+  if (is_refusal(verdict) || verdict == errc::frozen)
+    return not_allowed("the user may not send this: "
+                       + std::string{to_string(verdict)});
   return std::nullopt;
 }
 
@@ -70,6 +77,13 @@ waiting<void> ask_about(http_call& call, const send_request& request,
   });
 }
 
+/// The form of v2 has no code, which the back end needs for a rejection.
+api_error with_code(http_call& call, api_error x) {
+  if (call.errors == error_form::v2)
+    call.errors = error_form::coded;
+  return x;
+}
+
 /// Returns the error for a message that `msg.before_send` has rejected.
 api_error error_of_veto(const submit_outcome& x) {
   auto res = not_allowed("msg.before_send has rejected the message");
@@ -87,13 +101,23 @@ void add_sorted_checksum(send_request& to) {
     to.sorted_checksum = command::payload_checksum(sorted);
 }
 
+/// The back end's hook gets only the messages that the policy allows.
+waiting<std::vector<submit_outcome>>
+submit_checked(http_call& call, const send_request& request,
+               std::vector<submit_batch> all) {
+  co_await check_sender(call, request, all);
+  if (call.options.before_send)
+    co_await ask_about(call, request, all);
+  co_return co_await call.submit_all(std::move(all), call.options.traces);
+}
+
 // -- one message --------------------------------------------------------------
 
 /// A closed channel rejects a message before the duplicate check. Returns the
 /// id of an earlier attempt that it has stored, or `why`.
 waiting<result<message_id, api_error>>
-find_first_attempt(http_call& call, channel_key channel,
-                   const send_request& request, api_error why) {
+find_first_attempt(http_call& call, const send_request& request,
+                   api_error why) {
   // The first attempt can have been replaced, or have lost a quote since.
   const auto checksum = request.sorted_checksum != 0
                           ? request.sorted_checksum
@@ -107,43 +131,26 @@ find_first_attempt(http_call& call, channel_key channel,
   call.renew_deadline();
   result<message_id> id = message_id{0};
   if (request.once)
-    id = co_await find_id_by_number(call, std::move(channel),
+    id = co_await find_id_by_number(call, submit_of(request).channel,
                                     request.client_msg_no, std::move(is_same));
   CO_TRY(id);
   if (*id != 0)
     co_return *id;
-  call.errors = error_form::coded;
-  co_return why;
+  co_return with_code(call, std::move(why));
 }
 
-waiting<result<message_id, api_error>> submit_one(http_call& call,
-                                                  const send_request& request) {
-  std::vector<submit_batch> one;
-  one.push_back(submit_of(request));
-  auto channel = one.front().channel;
-  if (call.options.before_send)
-    co_await ask_about(call, request, one);
-  auto outcomes = co_await call.submit_all(std::move(one), call.options.traces);
-  const auto& got = outcomes.front();
-  if (got.verdict == errc::vetoed) {
-    call.errors = error_form::coded;
-    co_return error_of_veto(got);
-  }
-  if (has_failed(got.verdict, reports_refusals(call, request))) {
-    if (auto why = error_of_closed_channel(got.verdict))
-      co_return co_await find_first_attempt(call, std::move(channel), request,
-                                            *std::move(why));
-    co_return error_of(got.verdict, call.options.node);
-  }
-  if (request.stream && request.subscribers.empty()) {
-    stream_origin origin{std::move(channel), request.from_uid, got.message_id};
-    call.renew_deadline();
-    auto kept = co_await keep_origin(call, request.client_msg_no, origin,
-                                     request.flags.no_persist);
-    if (!kept)
-      co_return error_of(errc::unknown); // no refusal: the message stands
-  }
-  co_return got.message_id;
+/// As in v2, a message to a list has no number and no id for its sender.
+bool is_anonymous(const send_request& x) {
+  return !x.subscribers.empty() && !x.once;
+}
+
+void add_number(const http_call& call, send_request& to) {
+  const auto keeps_number
+    = has_rule(*call.options.config, dialect_rule::back_end_sends_once);
+  if (keeps_number && !to.client_msg_no.empty() && !to.flags.no_persist)
+    to.once = true;
+  if (to.client_msg_no.empty() || (is_anonymous(to) && !keeps_number))
+    to.client_msg_no = random_number_text();
 }
 
 // -- many messages ------------------------------------------------------------
@@ -216,19 +223,47 @@ std::vector<submit_batch> wave_of(const send_request& request,
 
 } // namespace
 
-json_response send_message(http_call& call, send_request request) {
+waiting<result<submit_outcome, api_error>>
+submit_message(http_call& call, send_request& request) {
   CO_TRY(check_content(call, request));
+  add_number(call, request);
   add_sorted_checksum(request);
-  // As in v2, a message to a list has no number and no id for its sender.
-  const auto is_anonymous = !request.subscribers.empty() && !request.once;
-  if (request.client_msg_no.empty() || is_anonymous)
-    request.client_msg_no = random_number_text();
-  CO_TRY(id, co_await submit_one(call, request));
-  if (is_anonymous)
-    co_return ok_json();
+  std::vector<submit_batch> one;
+  one.push_back(submit_of(request));
+  auto channel = one.front().channel;
+  const auto outcomes = co_await submit_checked(call, request, std::move(one));
+  const auto& got = outcomes.front();
+  if ((request.setting & wire::setting::stream) == 0
+      || !request.subscribers.empty()
+      || has_failed(got.verdict, reports_refusals(call, request)))
+    co_return got;
+  stream_origin origin{std::move(channel), request.from_uid, got.message_id};
+  call.renew_deadline();
+  if (!co_await keep_origin(call, request.client_msg_no, origin,
+                            request.flags.no_persist))
+    co_return error_of(errc::unknown); // no refusal: the message stands
+  co_return got;
+}
+
+std::string sent_response(const send_request& request, message_id id) {
+  if (is_anonymous(request))
+    return ok_json();
   json_object sent;
   add_message_id(sent, id, id_form::number);
-  co_return ok_with(sent.text("client_msg_no", request.client_msg_no).end());
+  return ok_with(sent.text("client_msg_no", request.client_msg_no).end());
+}
+
+json_response send_message(http_call& call, send_request request) {
+  CO_TRY(got, co_await submit_message(call, request));
+  if (!has_failed(got.verdict, reports_refusals(call, request)))
+    co_return sent_response(request, got.message_id);
+  if (got.verdict == errc::vetoed)
+    co_return with_code(call, error_of_veto(got));
+  auto why = error_of_rejection(got.verdict);
+  if (!why)
+    co_return error_of(got.verdict, call.options.node);
+  CO_TRY(id, co_await find_first_attempt(call, request, *std::move(why)));
+  co_return sent_response(request, id);
 }
 
 json_response send_to_each(http_call& call, send_request request) {
@@ -254,10 +289,7 @@ json_response send_to_each(http_call& call, send_request request) {
     left = left.subspan(wave.size());
     auto batches = wave_of(request, wave);
     call.renew_deadline();
-    if (call.options.before_send)
-      co_await ask_about(call, request, batches);
-    auto outcomes
-      = co_await call.submit_all(std::move(batches), call.options.traces);
+    auto outcomes = co_await submit_checked(call, request, std::move(batches));
     stuck = boot_clock_ms() >= call.writes_until();
     for (std::size_t i = 0; i < wave.size(); ++i) {
       report.add(wave[i], outcomes[i]);

@@ -1,6 +1,7 @@
 #include "actors/chat/history/api/send_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/v3/left_out_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
@@ -26,7 +27,7 @@ std::size_t name_bytes_of(const send_request& x) {
   auto channel = std::max(x.channel_id.size(), x.from_uid.size());
   for (const auto& uid : x.subscribers)
     channel = std::max(channel, uid.size());
-  return x.from_uid.size() + channel
+  return x.from_uid.size() + channel + x.topic.size()
          + std::max(x.client_msg_no.size(), made_number);
 }
 
@@ -63,12 +64,28 @@ void check_once_of(json_fields& x, const send_request& request) {
               "once needs a stored message, so it cannot have no_persist");
 }
 
+/// Reads the fields that both calls have.
+send_request read_message(json_fields& x) {
+  need_no_left_out_field(x);
+  send_request res;
+  res.flags = read_header(x);
+  res.flags.no_persist = x.flag("no_persist") || res.flags.no_persist;
+  res.flags.sync_once = x.flag("sync_once") || res.flags.sync_once;
+  res.from_uid = x.name("from_uid");
+  if (res.from_uid.empty())
+    res.from_uid = x.name("sender_uid");
+  res.from_system_device = x.name("device_id") == well_known::system_device;
+  res.setting = static_cast<std::uint8_t>(x.number("setting", 0, UINT8_MAX));
+  res.topic = x.name("topic");
+  if (!res.topic.empty())
+    res.setting |= wire::setting::topic;
+  return res;
+}
+
 } // namespace
 
 send_request parse_send(json_fields& x) {
-  send_request out;
-  out.flags = read_header(x);
-  out.from_uid = x.name("from_uid");
+  auto out = read_message(x);
   auto named = read_channel(x);
   out.channel_id = std::move(named.id);
   out.channel_type = named.type;
@@ -77,7 +94,8 @@ send_request parse_send(json_fields& x) {
   out.once = x.flag("once");
   out.keep_unread = x.flag("keep_unread");
   out.expire = static_cast<std::uint32_t>(x.number("expire", 0, UINT32_MAX));
-  out.stream = x.flag("is_stream");
+  if (x.flag("is_stream"))
+    out.setting |= wire::setting::stream;
   out.subscribers = read_receivers(x, "subscribers");
   out.lacks_sender = out.from_uid.empty() && out.subscribers.empty()
                      && out.channel_type == channel_type::person
@@ -92,9 +110,9 @@ send_request parse_send(json_fields& x) {
 }
 
 send_request parse_send_batch(json_fields& x) {
-  send_request out;
-  out.flags = read_header(x);
-  out.from_uid = x.name("from_uid");
+  auto out = read_message(x);
+  x.refuse_if((out.setting & wire::setting::stream) != 0,
+              "a streamed message needs /message/send");
   out.channel_type = channel_type::person;
   out.payload = x.payload(limits::payload_bytes_max);
   out.subscribers = x.names("subscribers");

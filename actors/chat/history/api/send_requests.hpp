@@ -20,7 +20,11 @@ struct send_request {
   std::string payload;
   std::string client_msg_no;
   std::uint32_t expire = 0;
-  bool stream = false;
+  /// The bits of `wire::setting`.
+  std::uint8_t setting = 0;
+  std::string topic;
+  /// The request names the device `____device`, to which no list applies.
+  bool from_system_device = false;
   /// Receivers instead of a channel.
   std::vector<std::string> subscribers;
   /// The message follows the duplicate rule of clients.

@@ -74,7 +74,7 @@ TEST(outgoing_test, makes_a_temporary_channel_of_a_list) {
 TEST(outgoing_test, marks_streams) {
   auto x = request_to("g", 2);
   EXPECT_EQ(submit_of(x).items.at(0).setting, 0);
-  x.stream = true;
+  x.setting = wire::setting::stream;
   EXPECT_EQ(submit_of(x).items.at(0).setting, wire::setting::stream);
 }
 

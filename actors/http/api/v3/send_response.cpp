@@ -1,0 +1,33 @@
+#include "actors/http/api/v3/send_response.hpp"
+
+#include "actors/chat/history/api/send_actions.hpp"
+#include "actors/http/api/json/json_text.hpp"
+#include "messages/wire/reason.hpp"
+
+#include <utility>
+
+namespace jindou::actors::http {
+
+json_response send_with_reason(http_call& call, send_request request) {
+  CO_TRY(sent, co_await submit_message(call, request));
+  const auto reason = wire::reason_of(sent.verdict);
+  // A message gets its id in the channel, so this one has stopped before.
+  const auto hook_has_failed = call.options.before_send && sent.message_id == 0
+                               && sent.verdict == errc::unavailable;
+  if ((reason == wire::reason::system_error && !hook_has_failed)
+      || reason == wire::reason::rate_limit)
+    co_return error_of(sent.verdict, call.options.node);
+  const auto is_sent = reason == wire::reason::success;
+  json_object res;
+  res.number("message_id", is_sent ? sent.message_id : 0)
+    .number("message_seq", is_sent ? sent.seq : 0)
+    .text("client_msg_no", request.client_msg_no)
+    .number("reason", sent.veto_reason != 0 ? sent.veto_reason
+                                            : std::to_underlying(reason));
+  // Programs for jindou read the envelope.
+  if (is_sent)
+    res.members_of(sent_response(request, sent.message_id));
+  co_return res.end();
+}
+
+} // namespace jindou::actors::http
