@@ -1,5 +1,6 @@
 #include "apps/move/copy.hpp"
 #include "apps/move/storable.hpp"
+#include "messages/chat/groups/send_ban.hpp"
 #include "messages/log/commands/command_parts.hpp"
 
 #include <nlohmann/json.hpp>
@@ -96,6 +97,9 @@ public:
     const auto kept
       = command::channel_flags::exists | (has_log ? 0 : ~flags_in_tables);
     wanted_flags_ = old_.stale_flags ? flags_ : old_.flags | (flags_ & kept);
+    // In v2, the flag has no effect on a chat. In jindou, it would close it.
+    if (!is_own_channel_of_user(key_))
+      wanted_flags_ &= ~command::channel_flags::send_ban;
     for (std::size_t i = 0; i < lists_.size(); ++i)
       lists_.at(i) = uids_in(field(there, list_names.at(i)));
   }

@@ -17,6 +17,7 @@
 #include "messages/chat/groups/commands/observer_commands.hpp"
 #include "messages/chat/groups/commands/sanction_commands.hpp"
 #include "messages/chat/groups/commands/social_commands.hpp"
+#include "messages/chat/groups/send_ban.hpp"
 #include "messages/chat/history/retention_commands.hpp"
 #include "messages/chat/history/revision_commands.hpp"
 #include "messages/chat/imports/import_commands.hpp"
@@ -75,7 +76,7 @@ struct any
         quote_drop, import_extend, invite_put, invite_drop, invite_join,
         join_request_put, join_request_end, vote_put, poll_close, bar_put,
         sanctions_keep, activation_put,
-        device_token_put, devices_log_out> {
+        device_token_put, devices_log_out, send_ban_put> {
   using variant::variant;
 
   any() = default;

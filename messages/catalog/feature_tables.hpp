@@ -11,6 +11,7 @@
 #include "messages/chat/files/file_tables.hpp"
 #include "messages/chat/files/forwarded_file_row.hpp"
 #include "messages/chat/files/upload_row.hpp"
+#include "messages/chat/groups/send_ban.hpp"
 #include "messages/chat/groups/tables/barred_row.hpp"
 #include "messages/chat/groups/tables/erased_group_row.hpp"
 #include "messages/chat/groups/tables/group_labels_row.hpp"
@@ -101,7 +102,7 @@ using feature_tables = table_list<
   back_end_silence_row, kept_bar_row, kept_exclusion_row, lifted_bans_row,
   invite_bans_row, answer_row, answer_list_row, stream_start_row,
   activation_row, activation_order_row, command_binding_row, event_ids_row,
-  device_token_row, revoked_device_row, push_device_row>;
+  device_token_row, revoked_device_row, push_device_row, send_ban_row>;
 
 template <class Row>
 constexpr bool is_feature_table = feature_tables::contains<Row>;

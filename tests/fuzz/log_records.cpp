@@ -116,6 +116,8 @@ std::vector<command::any> some_commands() {
     c::observers_remove{made, {"u5"}},
     c::group_freeze{made, true},
     c::group_freeze{made, false},
+    c::send_ban_put{made, true, 0},
+    c::send_ban_put{made, false},
     c::finality_put{made, true},
     c::finality_put{made, false},
     c::flags_put{made, c::channel_flags::switches,

@@ -103,6 +103,8 @@ inline command::any whole_group_command(const channel_key& group,
 /// Returns a command that changes a flag. `uid` chooses which one.
 inline command::any group_flag_command(const channel_key& group,
                                        const std::string& uid, bool on) {
+  if (uid == "u2")
+    return command::send_ban_put{group, on};
   if (uid == "u1")
     return command::flags_put{group,
                               command::channel_flags::public_read,

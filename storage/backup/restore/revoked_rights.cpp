@@ -11,6 +11,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <array>
+#include <concepts>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -144,6 +145,10 @@ public:
       note(turned_on, x.channel, "the slow mode", *x.slow_seconds != 0);
   }
 
+  void on(const command::send_ban_put& x) {
+    note(send_banned, x.channel, {}, x.on);
+  }
+
   void on(const command::group_settings& x) {
     if (x.read_only)
       note(turned_on, x.channel, "read_only", *x.read_only);
@@ -166,11 +171,10 @@ public:
     note(turned_on, x.channel, "final_messages", x.on);
   }
 
-  void on(const command::channel_disband& x) {
-    note(disbanded, x.channel);
-  }
-
-  void on(const command::group_disband& x) {
+  template <class Command>
+    requires std::same_as<Command, command::channel_disband>
+             || std::same_as<Command, command::group_disband>
+  void on(const Command& x) {
     note(disbanded, x.channel);
   }
 
@@ -283,6 +287,8 @@ private:
   void note_flags(const channel_key& subject, std::uint32_t written,
                   std::uint32_t raised) {
     namespace bits = command::channel_flags;
+    if (!is_own_channel_of_user(subject)) // It has no effect there.
+      written &= ~bits::send_ban;
     for (const auto& [bit, kind] : {std::pair{bits::ban, banned},
                                     {bits::send_ban, send_banned},
                                     {bits::disband, disbanded}})

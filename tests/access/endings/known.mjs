@@ -42,7 +42,7 @@ export const commands = {
       holds_sweep report_put report_expire`,
     'They end no message, and access.test.mjs or rights.test.mjs has their effect on the rights': `channel_disband members_clear
       allowed_drop group_create group_join group_disband observers_add observers_remove group_freeze labels_put staff_put
-      alerts_put members_assign announcements_put finality_put`,
+      alerts_put members_assign announcements_put finality_put send_ban_put`,
   }),
 };
 

@@ -109,7 +109,7 @@ protected:
     for (const auto* flag :
          {"frozen", "read_only", "open", "members_leave", "alert_observers",
           "unread", "final_messages", "public_read", "public_write",
-          "readers_react", "slow_seconds"})
+          "readers_react", "slow_seconds", "send_ban"})
       if (dice() % 3 == 0)
         res[flag] = dice() % 2;
     if (const auto owners = some(); dice() % 3 == 0)

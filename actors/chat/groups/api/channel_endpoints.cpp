@@ -6,11 +6,11 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "actors/http/api/request_fields.hpp"
 #include "actors/http/api/routes.hpp"
+#include "actors/http/api/v3/flag_rules.hpp"
 #include "actors/http/server/query.hpp"
 #include "actors/node_api/reads.hpp"
 #include "actors/node_api/writes.hpp"
 #include "messages/basics/hash.hpp"
-#include "messages/dialects.hpp"
 
 // Channels, their subscribers, their deny and allow lists.
 
@@ -19,23 +19,21 @@ namespace jindou::actors::http {
 namespace {
 
 /// Who is banned by the flags of the record is thrown out before the answer.
-waiting<result<skipped_users>> put_channel(http_call& call, channel_request x) {
-  if (x.order.channel.id.empty())
-    co_return errc::invalid_argument; // as apply would, without an entry
+waiting<result<skipped_users, api_error>> put_channel(http_call& call,
+                                                      channel_request x) {
+  if (x.order.channel.id.empty()) // as apply would, without an entry
+    co_return api_error::from(errc::invalid_argument);
   auto put = std::get<command::channel_put>(x.order.commands.front());
-  if (has_rule(*call.options.config, dialect_rule::omitted_ban_is_lifted))
-    x.omitted_bans &= ~command::channel_flags::ban;
-  if (has_rule(*call.options.config, dialect_rule::omitted_send_ban_is_lifted))
-    x.omitted_bans &= ~command::channel_flags::send_ban;
-  auto order = keeping_omitted_bans(std::move(x));
-  auto skipped = co_await skip_barred(call, order.channel, order.commands);
-  if (!skipped)
-    co_return skipped;
+  CO_TRY(order, order_in_dialect(std::move(x), dialect_of(*call.options.config),
+                                 call.is_upgraded()));
+  CO_TRY(skipped, co_await skip_barred(call, order.channel, order.commands));
   auto done = co_await carry_out_with_roles(call, std::move(order));
   if (done && put.channel.type == channel_type::person
       && (put.flags & command::channel_flags::ban) != 0)
     done = co_await end_banned_sessions(call, put.channel.id);
-  co_return done ? std::move(skipped) : as_error_of_addition(done.error());
+  if (!done)
+    co_return api_error::from(as_error_of_addition(done.error()));
+  co_return std::move(skipped);
 }
 
 /// For where v2 answers 200 of a channel that is not there.

@@ -1,6 +1,7 @@
 #include "actors/chat/groups/api/channel_requests.hpp"
 
 #include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/v3/left_out_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/limits.hpp"
 
@@ -127,6 +128,7 @@ channel_order keeping_omitted_bans(channel_request x) {
 }
 
 channel_request parse_channel(json_fields& x) {
+  need_no_left_out_field(x);
   auto key = read_channel(x);
   auto out = order_of(key, event_type::channel_create,
                       command::channel_put{key, read_flags(x), false});
@@ -142,7 +144,8 @@ channel_request parse_channel(json_fields& x) {
 }
 
 channel_request parse_channel_flags(json_fields& x) {
-  auto key = read_channel(x);
+  need_no_left_out_field(x);
+  auto key = in_stored_order(read_channel(x));
   command::channel_put put{key, read_flags(x), false};
   need_no_command(x, key);
   return {order_of(key, event_type::channel_update, std::move(put)),
@@ -166,6 +169,7 @@ channel_key parse_subscriber_list(json_fields& x) {
 }
 
 channel_order parse_subscriber_add(json_fields& x) {
+  need_no_left_out_field(x);
   auto key = read_channel(x);
   auto reset = x.flag("reset");
   auto uids = read_receivers(x, "subscribers");
@@ -192,6 +196,7 @@ channel_order parse_subscriber_add(json_fields& x) {
 }
 
 channel_order parse_subscriber_remove(json_fields& x) {
+  need_no_left_out_field(x);
   auto key = read_channel(x);
   auto uids = x.names("subscribers");
   need_id(x, key);

@@ -28,7 +28,8 @@ channel_order remove_order(const channel_key& channel, command::list list,
 /// An order that begins with a `channel_put`.
 struct channel_request {
   channel_order order;
-  /// Those of the flags `ban` and `send_ban` that the request does not name.
+  /// The flags that stay as they are. The parser sets those of `ban` and
+  /// `send_ban` that the request does not name.
   std::uint32_t omitted_bans = 0;
 };
 

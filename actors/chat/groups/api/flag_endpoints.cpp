@@ -34,13 +34,17 @@ constexpr flags::group_flag changeable_flags[]{
                      &flags::group_flag::bit),
 };
 
+std::uint32_t bit_in(const channel_key& channel, const flags::group_flag& x) {
+  return x.bit == flags::send_ban ? send_ban_flag_of(channel) : x.bit;
+}
+
 group_request parse_flag_changes(json_fields& x) {
-  group_request res{read_named_channel(x)};
+  group_request res{in_stored_order(read_named_channel(x))};
   const auto& key = res.channel;
   x.refuse_if(is_command_channel(key.id), "channel_id must not end in ____cmd");
   for (const auto& one : changeable_flags)
     if (const auto on = read_setting(x, one.name))
-      (*on ? res.flags_on : res.flags_off) |= one.bit;
+      (*on ? res.flags_on : res.flags_off) |= bit_in(key, one);
   x.refuse_if((res.flags_on & flags::switches) != 0
                 && key.type != channel_type::data
                 && key.type != channel_type::group,
@@ -53,10 +57,15 @@ group_request parse_flag_changes(json_fields& x) {
 /// flags go on first, so that a failure lifts no ban without its replacement.
 result<std::vector<command::any>> commands_for(const group_request& x) {
   std::vector<command::any> res;
-  if (const auto on = x.flags_on & ~flags::switches; on != 0)
+  constexpr auto plain = ~(flags::switches | flags::chat_send_ban);
+  if ((x.flags_on & flags::chat_send_ban) != 0)
+    res.emplace_back(command::send_ban_put{x.channel, true});
+  if (const auto on = x.flags_on & plain; on != 0)
     res.emplace_back(command::flag_put{x.channel, on, true});
-  if (const auto off = x.flags_off & ~flags::switches; off != 0)
+  if (const auto off = x.flags_off & plain; off != 0)
     res.emplace_back(command::flag_put{x.channel, off, false});
+  if ((x.flags_off & flags::chat_send_ban) != 0)
+    res.emplace_back(command::send_ban_put{x.channel, false});
   if (const auto mask = (x.flags_on | x.flags_off) & flags::switches; mask != 0)
     res.emplace_back(command::flags_put{x.channel, mask, x.flags_on & mask});
   if (res.size() < 2 || x.channel.type != channel_type::group)
@@ -91,10 +100,15 @@ json_response put_flags(http_call& call, group_request x) {
   if (auto why
       = objection_to_flags(*call.options.config, x.channel, x.flags_on))
     co_return *std::move(why);
+  if (!call.is_upgraded()) {
+    if ((x.flags_on & flags::chat_send_ban) != 0)
+      co_return error_of(errc::needs_upgrade);
+    x.flags_off &= ~flags::chat_send_ban; // No chat has it yet.
+  }
   CO_TRY(after, co_await change_flags(call, x));
   json_object res;
   for (const auto& one : changeable_flags)
-    res.number(one.name, (after & one.bit) != 0 ? 1 : 0);
+    res.number(one.name, (after & bit_in(x.channel, one)) != 0 ? 1 : 0);
   co_return ok_with(res.end());
 }
 

@@ -248,6 +248,9 @@ waiting<api_result> set_whole_group(http_call& call, group_request request) {
   if (auto why = objection_to_flags(*call.options.config, request.channel,
                                     request.flags_on))
     co_return *std::move(why);
+  if ((request.flags_on & command::channel_flags::chat_send_ban) != 0
+      && !call.is_upgraded())
+    co_return error_of(errc::needs_upgrade);
   // The change of an earlier attempt may not be visible on all nodes yet.
   if (!request.is_dry_run)
     call.note_change(data_owner::channel(request.channel));

@@ -143,7 +143,8 @@ public:
     // Freezing is the first change and lifting it is the last, so no failure
     // lets a user write. For the same reason, the switches go off early and on
     // late.
-    add_released<command::group_freeze>(request_.flags_on & flags::frozen);
+    add_flag<command::group_freeze>(request_.flags_on & flags::frozen);
+    add_flag<command::send_ban_put>(request_.flags_on & flags::chat_send_ban);
     add_switches(request_.flags_off, changed_slow_mode());
     // Staff read the notes while they can read the group. So their list shrinks
     // before the group gains users, and grows after it has lost users.
@@ -156,9 +157,10 @@ public:
       add(command::staff_put{group_, after_.staff});
     // It comes late, so that it also reaches a former member who now observes.
     if (plan_.alerts_again)
-      add_released<command::alerts_put>(flags::alerts_observers);
+      add_flag<command::alerts_put>(flags::alerts_observers);
     add_switches(request_.flags_on, std::nullopt);
-    add_released<command::group_freeze>(request_.flags_off & flags::frozen);
+    add_flag<command::send_ban_put>(request_.flags_off & flags::chat_send_ban);
+    add_flag<command::group_freeze>(request_.flags_off & flags::frozen);
     return std::move(plan_);
   }
 
@@ -221,10 +223,9 @@ private:
                              request_.by, slow});
   }
 
-  /// An older flag keeps its own command, so that it works before an upgrade is
-  /// finalized.
+  /// Adds the change of a flag that has its own command.
   template <class Command>
-  void add_released(std::uint32_t flag) {
+  void add_flag(std::uint32_t flag) {
     if (const auto on = change_of(flag))
       add(Command{group_, *on});
   }
@@ -235,13 +236,12 @@ private:
   void add_description() {
     if (profile_.change != command::profile_change{})
       add(profile_);
-    add_released<command::alerts_put>(request_.flags_off
-                                      & flags::alerts_observers);
+    add_flag<command::alerts_put>(request_.flags_off & flags::alerts_observers);
     if (after_.labels != before_.labels)
       add(command::labels_put{group_, after_.labels});
     if (rules_ != keyed::chosen_rules{})
       add(command::group_rules_put{group_, rules_});
-    add_released<command::finality_put>(flags::final_messages);
+    add_flag<command::finality_put>(flags::final_messages);
     if (change_of(flags::read_only | flags::open).has_value())
       add(command::group_settings{group_, request_.by,
                                   change_of(flags::read_only),
@@ -260,8 +260,8 @@ private:
     // The alert must not reach the users above. New observers need it to get
     // the chat unread.
     if (!plan_.alerts_again)
-      add_released<command::alerts_put>(request_.flags_on
-                                        & flags::alerts_observers);
+      add_flag<command::alerts_put>(request_.flags_on
+                                    & flags::alerts_observers);
     // An observer leaves the members before a new member can see them. Only the
     // owner waits for the roles, so that nobody else inherits the group.
     const auto late = uids_in_both(observing, owner_as_set(before_.owner));

@@ -40,7 +40,8 @@ waiting<result<group_lines>> plan_member_lines(http_call& call,
                                                const channel_order& x) {
   const auto sets_flags = [](const command::any& one) {
     return std::holds_alternative<command::channel_put>(one)
-           || std::holds_alternative<command::flag_put>(one);
+           || std::holds_alternative<command::flag_put>(one)
+           || std::holds_alternative<command::send_ban_put>(one);
   };
   if (x.channel.type != channel_type::group
       || std::ranges::all_of(x.commands, sets_flags))

@@ -4,6 +4,7 @@
 #include "actors/inspection/commands/cluster/member_commands.hpp"
 #include "actors/inspection/stored/stored_commands.hpp"
 #include "actors/inspection/stored/stored_reads.hpp"
+#include "messages/chat/groups/send_ban.hpp"
 
 #include <algorithm>
 #include <array>
@@ -69,7 +70,7 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"updated", unless_zero(x.updated), kind::time},
                {"ban", flag_cell(x.flags, flags::ban)},
                {"disband", flag_cell(x.flags, flags::disband)},
-               {"send_ban", flag_cell(x.flags, flags::send_ban)},
+               {"send_ban", flag_cell(x.flags, send_ban_flag_of(key))},
                {"large", flag_cell(x.flags, flags::large)},
                {"allow_stranger", flag_cell(x.flags, flags::allow_stranger)},
                {"members", std::to_string(x.counts[0]), kind::number},
@@ -79,7 +80,8 @@ table stored_channel_table(const channel_key& key, const browsed& found,
                {"last_seq", std::to_string(x.last_seq), kind::number},
                {"messages", std::to_string(x.messages), kind::number}};
   for (const auto& one : flags::group_flags)
-    res.facts.push_back({std::string{one.name}, flag_cell(x.flags, one.bit)});
+    if (one.bit != flags::chat_send_ban)
+      res.facts.push_back({std::string{one.name}, flag_cell(x.flags, one.bit)});
   add_retention_facts(res, found.retention, by_default);
   if (x.is_erased())
     res.notes.emplace_back("The group was erased. Only its id and its counters "

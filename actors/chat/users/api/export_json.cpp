@@ -57,7 +57,7 @@ struct export_line {
       .text("created_at", time_text(x.since));
     using namespace command::channel_flags;
     for (const auto& one : group_flags)
-      if ((x.flags & one.bit & (frozen | switches)) != 0)
+      if ((x.flags & one.bit & (frozen | switches | chat_send_ban)) != 0)
         res.number(one.name, 1);
     if (x.slow_seconds != 0)
       res.number("slow_seconds", x.slow_seconds);

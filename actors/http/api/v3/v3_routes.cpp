@@ -14,6 +14,7 @@ std::span<const route> v3_routes() {
            binding_routes(),
            chat_list_routes(),
            history_batch_routes(),
+           send_ban_routes(),
          })
       rows.insert(rows.end(), some.begin(), some.end());
     return rows;

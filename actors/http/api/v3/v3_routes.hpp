@@ -8,6 +8,9 @@
 /// tables and rules that they use stay in their subjects.
 namespace jindou::actors::http {
 
+/// The rows of `send_ban_endpoints.cpp`.
+std::span<const route> send_ban_routes();
+
 /// Returns the rows of all `*_endpoints.cpp` of this folder.
 std::span<const route> v3_routes();
 

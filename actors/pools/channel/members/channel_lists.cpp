@@ -178,6 +178,8 @@ void channel_lists::edit_one(const command::any& x, bool may_move) {
     flags_ = freeze->applied_to(flags_);
   else if (const auto* finality = std::get_if<finality_put>(&x))
     flags_ = finality->applied_to(flags_);
+  else if (const auto* ban = std::get_if<send_ban_put>(&x))
+    flags_ = ban->applied_to(flags_);
   else if (const auto* some = std::get_if<flags_put>(&x))
     edit_settings(*some);
   else if (std::holds_alternative<channel_disband>(x) && exists)

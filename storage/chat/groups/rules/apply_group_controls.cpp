@@ -6,6 +6,7 @@
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/groups/rules/apply_joins.hpp"
 #include "storage/chat/groups/rules/apply_social.hpp"
+#include "storage/chat/groups/rules/channel_status.hpp"
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/state/rules/apply_tables.hpp"
 #include "storage/state/rules/applying.hpp"
@@ -205,6 +206,26 @@ result<void> social_rules::on(const command::flags_put& x) {
   else if (by.slow_seconds != 0)
     state_.rows().drop<slow_mode_row>(x.channel);
   return store_flags(x.channel, x.applied_to(before), x.by);
+}
+
+/// A user's ban takes the path of `flag_put`, which tells the user's devices.
+result<void> social_rules::on(const command::send_ban_put& x) {
+  namespace bits = command::channel_flags;
+  TRY(last, state_.rows().find<keyed::send_ban_row>(x.channel));
+  if (x.expected_version != command::send_ban_put::any_version
+      && x.expected_version != (last ? last->version : 0))
+    return refuse(errc::version_conflict);
+  if (is_own_channel_of_user(x.channel))
+    return on(command::flag_put{x.channel, bits::send_ban, x.on});
+  TRY(lists_.on(command::channel_put{x.channel, bits::exists, true}));
+  if (res_.error != errc::none)
+    return {};
+  TRY(found, state_.channels().find(x.channel.type, x.channel.id));
+  const auto before = found->row.flags;
+  if (x.applied_to(before) == before)
+    return {};
+  TRY(store_flags(x.channel, x.applied_to(before), {}));
+  return note_send_ban(state_, x.channel, x.on);
 }
 
 /// Shape: the channel exists.

@@ -42,6 +42,7 @@ public:
              || std::same_as<Command, command::finality_put>
   result<void> on(const Command& x);
   result<void> on(const command::flags_put& x);
+  result<void> on(const command::send_ban_put& x);
   result<void> on(const command::labels_put& x);
   result<void> on(const command::group_disband& x);
 

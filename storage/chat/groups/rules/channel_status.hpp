@@ -13,6 +13,9 @@ namespace jindou::storage {
 result<void> note_status(state& in, raft::log_index index, const channel_row& x,
                          std::uint32_t before);
 
+/// Raises the version of a send ban. Call this after each change of its flag.
+result<void> note_send_ban(state& in, const channel_key& of, bool banned);
+
 /// False if the flags say only that the channel has had a record or messages.
 bool has_settings(std::uint32_t flags);
 

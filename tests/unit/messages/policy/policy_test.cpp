@@ -1,3 +1,4 @@
+#include "messages/basics/notes_id.hpp"
 #include "messages/options.hpp"
 #include "messages/policy/policy.hpp"
 #include "messages/policy/rights.hpp"
@@ -65,6 +66,35 @@ protected:
     {.member_count = 3, .user_group = true, .subscribed = true});
   member_facts& member = facts.member;
 };
+
+TEST_F(policy_test, the_send_ban_of_a_chat_stops_every_sender) {
+  const ruling banned{errc::send_banned, rejection_cause::channel_send_banned};
+  member.flags = bit::send_ban;
+  EXPECT_EQ(ask(), errc::none);
+  member.flags = bit::chat_send_ban;
+  member.role = member_role::owner;
+  for (const auto what : {action::send, action::edit, action::react,
+                          action::upload, action::pin, action::change_profile})
+    EXPECT_EQ(ask(what), banned);
+  for (const auto what : {action::read, action::listen, action::recall,
+                          action::unpin, action::remove_members})
+    EXPECT_EQ(ask(what), errc::none);
+  EXPECT_EQ(shown(action::send), "channel_send_banned");
+  facts.from = origin::back_end;
+  EXPECT_EQ(ask(), banned);
+}
+
+TEST_F(policy_test, reason_5_reveals_no_notes_and_no_other_tenant) {
+  options.node.v3_rules = true;
+  member = {};
+  EXPECT_EQ(ask(), errc::not_found);
+  chat = notes_channel_of({channel_type::group, "g"});
+  EXPECT_EQ(ask(), errc::not_subscribed);
+  chat.id = "acme:g";
+  options.client_api.closed_on = true;
+  options.client_api.tenant_separator = ":";
+  EXPECT_EQ(ask(), errc::not_subscribed);
+}
 
 TEST_F(policy_test, keeps_the_order_of_the_errors_of_a_send) {
   using cause = rejection_cause;

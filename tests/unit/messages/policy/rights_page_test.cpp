@@ -62,6 +62,7 @@ constexpr page_state page_states[]{
   {"Read-only", command::channel_flags::read_only},
   {"Final messages", command::channel_flags::final_messages},
   {"Frozen", command::channel_flags::frozen},
+  {"Send ban", command::channel_flags::chat_send_ban},
   {"Banned", command::channel_flags::ban},
   {"Disbanded", command::channel_flags::disband},
 };

@@ -126,7 +126,8 @@ protected:
     using namespace keyed;
     put(back_end_bar_row{group, "cat"}, back_end_silence_row{group, "ben"},
         kept_bar_row{group, "1"}, kept_exclusion_row{group, "1"},
-        lifted_bans_row{group, 1}, invite_bans_row{group, "other", 1});
+        lifted_bans_row{group, 1}, invite_bans_row{group, "other", 1},
+        send_ban_row{group, 1});
   }
 
   void add_files(const channel_key& group) {

@@ -39,7 +39,7 @@ protected:
 TEST_F(later_changes_test, lists_each_erasure_and_ban_once) {
   namespace bits = command::channel_flags;
   add(command::flag_put{ann, bits::ban | bits::banned_by_moderator, true});
-  add(command::channel_put{team, bits::send_ban});
+  add(command::send_ban_put{team, true});
   add(command::group_freeze{team, true});
   add(command::group_disband{team, "ann"});
   add(command::group_erase{team});
@@ -48,6 +48,7 @@ TEST_F(later_changes_test, lists_each_erasure_and_ban_once) {
   add(command::group_erase{team});
   add(command::group_erase{{team.type, command_channel_id(team.id)}});
   add(command::control_put{"erasing/KEY/5/all", "counts"});
+  add(command::flag_put{team, bits::send_ban, false}); // It lifts nothing.
   using enum change_kind;
   const std::vector<later_change> wanted{
     {banned, ann, 1},     {send_banned, team, 2},  {frozen, team, 3},
