@@ -48,6 +48,7 @@ const exempt = {
   'return no messages': ['/user/token', '/user/device_quit', '/user/revoke_jwts', '/user/erase_status',
     '/user/systemuids_add', '/user/systemuids_remove', '/route', '/connz', '/varz',
     '/conn/kick', '/conn/remove', '/user/presence'],
+  'change only who may write': ['/user/send_ban'],
   'send as any user': ['/message/sendbatch', '/message/event', '/import/messages'],
   'name the staff, which checkHiddenNotes tests': ['/channel/notes_set'],
   'serve the operator': ['/user/export', '/import/devices', '/import/state'],

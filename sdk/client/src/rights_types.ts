@@ -8,6 +8,7 @@ export type Verdict =
   | 'unknown'
   | 'user_banned'
   | 'channel_banned'
+  | 'channel_send_banned'
   | 'disbanded'
   | 'frozen'
   | 'final_messages'

@@ -52,6 +52,7 @@ class Group(Profile):
     public_read: bool = False
     public_write: bool = False
     slow_seconds: int = 0
+    send_ban: bool = False
 
 
 def _users_in(owner: str | None, **lists: object) -> Json:
@@ -113,7 +114,7 @@ class Groups[M: Mode](Subject[M]):
         expected_version: int | None = None, final_messages: bool | None = None,
         readers_react: bool | None = None, public_read: bool | None = None,
         public_write: bool | None = None, slow_seconds: int | None = None,
-        on_skipped: Callable[[Uids], object] | None = None,
+        on_skipped: Callable[[Uids], object] | None = None, send_ban: bool | None = None,
     ) -> bool:
         """Creates or changes a group in one step, and returns True if it has written anything.
 
@@ -138,6 +139,7 @@ class Groups[M: Mode](Subject[M]):
         With `public_read`, every user of the group's tenant can watch it, and with `public_write`
         also write. With `readers_react`, all members of a `read_only` group can react and vote.
         A sender waits `slow_seconds` between two messages, but administrators do not wait.
+        With `send_ban`, nobody can write in the group, not even your back end.
 
         If the group differs and its `version` is not `expected_version`, the call fails with the
         code "version_conflict".
@@ -160,7 +162,7 @@ class Groups[M: Mode](Subject[M]):
             "owner_sets_roles": owner_sets_roles, "owner_disbands": owner_disbands,
             "succession": succession, "system_lines": system_lines,
             "final_messages": final_messages, "readers_react": readers_react,
-            "public_read": public_read, "public_write": public_write}
+            "public_read": public_read, "public_write": public_write, "send_ban": send_ban}
         fields = {
             **channel, **profile_fields_of(name, picture, extra),
             **_users_in(owner, members=members, admins=admins, observers=observers, notes=notes),
@@ -191,7 +193,8 @@ class Groups[M: Mode](Subject[M]):
                 notes_group=x.get("notes_group"), notes_of=x.get("notes_of"),
                 version=x.get("version"), final_messages=x["final_messages"] == 1,
                 readers_react=x.get("readers_react") == 1, public_read=x.get("public_read") == 1,
-                public_write=x.get("public_write") == 1, slow_seconds=x.get("slow_seconds", 0))
+                public_write=x.get("public_write") == 1, slow_seconds=x.get("slow_seconds", 0),
+                send_ban=x.get("send_ban") == 1)
 
     @iterator
     def list(self, prefix: str) -> AsyncIterator[str]:

@@ -44,6 +44,8 @@ export interface GroupOptions extends Partial<Profile>, AddOptions {
   readOnly?: boolean;
   /** In a group with `readOnly`, the other members can still react and vote. */
   readersReact?: boolean;
+  /** Nobody can write in the group, not even your back end. */
+  sendBan?: boolean;
   /** Every user of the group's tenant can watch it and read its history. */
   publicRead?: boolean;
   /** With `publicRead`, watchers can also write and react. */
@@ -86,6 +88,7 @@ export interface Group extends Profile {
   finalMessages: boolean;
   readOnly: boolean;
   readersReact: boolean;
+  sendBan: boolean;
   publicRead: boolean;
   publicWrite: boolean;
   slowSeconds: number;
@@ -117,6 +120,7 @@ interface GroupPage {
   final_messages: number;
   read_only: number;
   readers_react?: number;
+  send_ban?: number;
   public_read?: number;
   public_write?: number;
   slow_seconds?: number;
@@ -137,6 +141,7 @@ const flagNames = {
   unread: 'unread',
   readOnly: 'read_only',
   readersReact: 'readers_react',
+  sendBan: 'send_ban',
   publicRead: 'public_read',
   publicWrite: 'public_write',
   open: 'open',
@@ -252,6 +257,7 @@ export class Groups {
         finalMessages: group.final_messages === 1,
         readOnly: group.read_only === 1,
         readersReact: group.readers_react === 1,
+        sendBan: group.send_ban === 1,
         publicRead: group.public_read === 1,
         publicWrite: group.public_write === 1,
         slowSeconds: group.slow_seconds ?? 0,

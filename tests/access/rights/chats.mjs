@@ -89,6 +89,8 @@ export const states = {
   frozen: { like: 'open', steps: [allRules, frozen] },
   'final messages': { like: 'open', steps: [allRules, settings({ final_messages: 1 })] },
   banned: { like: 'open', steps: [allRules, banned] },
+  'send ban': { like: 'open', steps: [allRules, settings({ send_ban: 1 })],
+    only: ['owner', 'member', 'observer', 'bot', 'stranger'] },
   disbanded: { like: 'banned', steps: [allRules, disbanded] },
   'being erased': { steps: [allRules, erased], lasts: isHiding },
   unknown: { like: 'open', only: outsiders, isUnknown: true },

@@ -30,7 +30,7 @@ const wrong = {
 
 const groupFlags = ['readOnly', 'open', 'adminsChangeMembers', 'adminsChangeProfile', 'membersLeave',
   'ownerSetsRoles', 'ownerDisbands', 'succession', 'systemLines', 'frozen', 'finalMessages', 'alertObservers', 'unread',
-  'publicRead', 'publicWrite', 'readersReact'];
+  'publicRead', 'publicWrite', 'readersReact', 'sendBan'];
 const profile = { name: 'text', picture: 'text', extra: 'object' };
 const sending = { sender: 'optionalId', idempotencyKey: 'optionalId', redDot: 'flag', keepUnread: 'flag', replyTo: 'message' };
 const content = { text: 'text', payload: 'object', title: 'text', buttons: 'list' };

@@ -87,10 +87,10 @@ export const messageScenarios = {
 
   async 'sets and reads the settings of a community'({ chat, named }) {
     const group = named('community');
-    const settingsOf = ({ publicRead, publicWrite, readersReact, slowSeconds }) =>
-      ({ publicRead, publicWrite, readersReact, slowSeconds });
+    const settingsOf = ({ publicRead, publicWrite, readersReact, slowSeconds, sendBan }) =>
+      ({ publicRead, publicWrite, readersReact, slowSeconds, sendBan });
     for (const [on, changes] of [[true, true], [true, false], [false, true]]) {
-      const settings = { publicRead: on, publicWrite: on, readersReact: on, slowSeconds: on ? 10 : 0 };
+      const settings = { publicRead: on, publicWrite: on, readersReact: on, slowSeconds: on ? 10 : 0, sendBan: on };
       assert.equal(await chat.groups.set(group, settings), changes);
       assert.deepEqual(settingsOf(await chat.groups.get(group)), settings);
     }

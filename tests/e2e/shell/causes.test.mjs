@@ -79,6 +79,7 @@ const rights = {
   not_on_allow_list: [backEndGroup, change('/channel/whitelist_add', () => ({ uids: ['third'] })),
     13, /allow list/],
   channel_banned: [backEndGroup, change('/channel/info', () => ({ ban: 1 })), 19, /channel is banned/],
+  channel_send_banned: [backEndGroup, change('/channel/send_ban', () => ({ send_ban: 1 })), 25, /has a send ban/],
 };
 
 const toOwner = (payload, more) => (user) => user.send(peer('owner'), payload, more);
@@ -230,9 +231,20 @@ test('a SEND names the cause other_tenant', async (t) => {
   assert.equal((await newest(user.uid, closed)).cause, 'other_tenant');
 });
 
+const ofV3 = { unknown_group: [2, 5], reserved_channel_type: [12, 23] };
+
+test('a SEND names the causes that only the rules of v3 have', async (t) => {
+  const v3 = await NodeProcess.startFor(t, '--node.v3-rules');
+  const user = await newUser('ann', v3);
+  for (const [cause, [channel_type, reason]] of Object.entries(ofV3)) {
+    assert.equal(await user.send({ channel_id: 'none', channel_type }), reason);
+    assert.equal((await newest(user.uid, v3)).cause, cause);
+  }
+});
+
 test('the manual has no other cause of a message', () => {
   assert.deepEqual([...causesIn('Messages').keys()].sort(),
-    [...Object.keys({ ...rights, ...sends, ...rates }), 'final_messages', 'other_tenant'].sort());
+    [...Object.keys({ ...rights, ...sends, ...rates, ...ofV3 }), 'final_messages', 'other_tenant'].sort());
 });
 
 test("the console's texts and the manual's tables follow causes.def", () => {

@@ -78,7 +78,7 @@ export async function readRecord(node, tenant) {
   const changes = await Promise.all(changedSeqs.map((x) => ask(node, `message ${ticket.channel_id}/2 ${x}`, 'look')));
   // The recorded responses are older than these settings.
   const group = await node.must('/channel/describe', ticket);
-  for (const name of ['public_read', 'public_write', 'readers_react', 'slow_seconds'])
+  for (const name of ['public_read', 'public_write', 'readers_react', 'slow_seconds', 'send_ban'])
     delete group[name];
   const out = {
     group,
