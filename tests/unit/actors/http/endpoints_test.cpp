@@ -256,13 +256,15 @@ TEST_F(endpoints_test, channel_puts_record_and_subscribers) {
             R"("send_ban":0,"reset":1,"subscribers":["a","b"]})");
   EXPECT_EQ(node.order().event, event_type::channel_create);
   EXPECT_EQ(node.order().channel, g);
-  ASSERT_EQ(node.order().commands.size(), 2u);
+  ASSERT_EQ(node.order().commands.size(), 3u);
   namespace bits = command::channel_flags;
   auto put = first_command<command::channel_put>();
   EXPECT_EQ(put.channel, g);
   EXPECT_EQ(put.flags, bits::exists | bits::large | bits::ban);
   EXPECT_FALSE(put.only_if_missing);
-  auto add = first_command<command::members_add>(1);
+  EXPECT_EQ(first_command<command::send_ban_put>(1),
+            (command::send_ban_put{g, false}));
+  auto add = first_command<command::members_add>(2);
   EXPECT_TRUE(add.reset);
   EXPECT_EQ(add.list, command::list::subscriber);
   EXPECT_EQ(add.uids, (std::vector<std::string>{"a", "b"}));
