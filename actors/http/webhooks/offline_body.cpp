@@ -1,8 +1,10 @@
 #include "actors/http/webhooks/offline_body.hpp"
 
+#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/basics/little_endian.hpp"
+#include "messages/dialects.hpp"
 
 #include <boost/beast/zlib/deflate_stream.hpp>
 
@@ -37,17 +39,28 @@ std::string gzipped(std::string_view text) {
 
 } // namespace
 
+std::string offline_message_json(const option_values& options,
+                                 const channel_key& channel,
+                                 std::string_view sent_id,
+                                 const stored_message& x) {
+  if (has_rule(options, dialect_rule::webhook_has_stored_id))
+    return http::sent_message_json(channel, x);
+  return http::sent_message_json({channel.type, std::string{sent_id}}, x);
+}
+
 std::string offline_body(std::string_view message,
                          const std::vector<std::string_view>& uids,
-                         std::size_t plain_max, node_id source) {
+                         const option_values& options, node_id source) {
+  const std::size_t plain_max = options.channel.subscriber_compress_of_count;
   auto list = http::json_array(uids, http::json_text);
   http::json_object more;
-  if (plain_max == 0 || uids.size() <= plain_max)
+  if (plain_max == 0 || uids.size() <= plain_max) {
     more.json("to_uids", list);
-  else
-    more.json("to_uids", "[]")
-      .text("compress", "gzip")
-      .base64("compress_to_uids", gzipped(list));
+  } else {
+    if (!has_rule(options, dialect_rule::offline_has_no_empty_list))
+      more.json("to_uids", "[]");
+    more.text("compress", "gzip").base64("compress_to_uids", gzipped(list));
+  }
   std::string res{message};
   res.back() = ','; // Merge the two JSON objects into one.
   res.append(more.number("source_id", source).end(), 1);

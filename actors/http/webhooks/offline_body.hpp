@@ -1,6 +1,8 @@
 #pragma once
 
 #include "messages/basics/ids.hpp"
+#include "messages/options.hpp"
+#include "messages/pools/views.hpp"
 
 #include <string>
 #include <string_view>
@@ -8,12 +10,19 @@
 
 namespace jindou::actors::webhooks {
 
+/// Returns the JSON of a message for `offline_body`. `sent_id` is the id of the
+/// channel as the sender gave it.
+std::string offline_message_json(const option_values& options,
+                                 const channel_key& channel,
+                                 std::string_view sent_id,
+                                 const stored_message& x);
+
 /// Returns the body of `msg.offline`: the JSON object `message` with the
-/// receivers `uids` added. The list is compressed with gzip if it has more than
-/// `plain_max` entries. If `plain_max` is 0, it is never compressed.
+/// receivers `uids` added. A long list is compressed with gzip, as
+/// `channel.subscriber-compress-of-count` says.
 std::string offline_body(std::string_view message,
                          const std::vector<std::string_view>& uids,
-                         std::size_t plain_max, node_id source);
+                         const option_values& options, node_id source);
 
 /// Adds `muted_uids` to such a body: those of `uids` who are in `muting`. If
 /// there are none, the body stays as WuKongIM v2 sends it.

@@ -1,10 +1,10 @@
 #include "actors/http/webhooks/offline_feed.hpp"
 
 #include "actors/chat/groups/social_reads.hpp"
-#include "actors/chat/history/api/message_json.hpp"
 #include "actors/http/webhooks/offline_body.hpp"
 #include "actors/services/log_feeds/rejection.hpp"
 #include "messages/chat/history/sent_id.hpp"
+#include "messages/dialects.hpp"
 #include "messages/metrics/counter.hpp"
 
 #include <algorithm>
@@ -46,6 +46,8 @@ offline_feed::offline_feed(const feed_services& services,
       log_(services, hook::offline, at_start,
            [this](const log_page& x) { on_page(x); }),
       lists_(services) {
+  sessions->counts_slaves
+    = has_rule(*services.config, dialect_rule::slave_session_is_online);
   sessions->on_master_change = [history](std::string_view uid, bool had) {
     history->add_master_change(uid, had);
   };
@@ -106,7 +108,7 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
   res->from_uid = x.body.from_uid;
   res->is_of_back_end
     = (x.body.flags & command::append_flags::of_back_end) != 0;
-  res->json = http::sent_message_json({channel.type, std::string{sent_id}}, x);
+  res->json = offline_message_json(*services_.config, channel, sent_id, x);
   res->sent_ms = static_cast<std::int64_t>(x.time);
   if (const auto end
       = x.body.end_of_life(x.time, services_.config->retention.expire_on))
@@ -118,7 +120,8 @@ offline_feed::report_ptr offline_feed::report_of(const channel_key& channel,
 
 void offline_feed::add(const push_content& content,
                        const uid_parts& receivers) {
-  if (content.channel.type == channel_type::agent)
+  if (content.channel.type == channel_type::agent
+      || has_rule(*services_.config, dialect_rule::offline_skips_commands))
     return;
   for (auto& item : content.items) {
     if (unlogged_bytes_ >= bytes_max) {
@@ -139,7 +142,10 @@ void offline_feed::on_page(const log_page& page) {
   services_.stats->add(counter::webhook_offline_dropped, page.damaged);
   services_.stats->add(counter::webhook_service_losses, page.damaged);
   for (const auto& one : page.messages) {
-    if (!offline_.may_have_any(one))
+    if (!offline_.may_have_any(one)
+        || (is_command_channel(one.channel.id)
+            && has_rule(*services_.config,
+                        dialect_rule::offline_skips_commands)))
       continue;
     auto x = report_of(one.channel, sent_id_of(one.channel, one.stored.body),
                        one.stored);
@@ -208,19 +214,19 @@ void offline_feed::on_subscribers(const report_ptr& x,
 }
 
 /// Sends the `msg.offline` request if one of the receivers `uids` was offline
-/// and the message can still be read. As in v2, if only the sender was offline,
-/// the request is sent with an empty list.
+/// and the message can still be read. If only the sender was offline, the
+/// dialect decides whether the request is sent with an empty list.
 void offline_feed::prepare(const report_ptr& x,
                            std::vector<std::string_view> uids,
                            delivery_history::moment when) {
   offline_.keep_offline(uids, when);
+  if (has_rule(*services_.config, dialect_rule::offline_has_no_empty_list))
+    std::erase(uids, x->from_uid);
   if (uids.empty())
     return finish(*x);
   std::erase(uids, x->from_uid);
   x->split.select(uids);
-  auto body = offline_body(
-    x->json, uids, services_.config->channel.subscriber_compress_of_count,
-    services_.node);
+  auto body = offline_body(x->json, uids, *services_.config, services_.node);
   ++in_flight_;
   services_.loop->start(
     add_muted(x, std::move(body), {uids.begin(), uids.end()}));
@@ -269,8 +275,8 @@ waiting<void> offline_feed::post_latest(report_ptr x, std::string body) {
     co_return on_failure(x, 0);
   if (found->messages.empty())
     co_return finish(*x);
-  auto json = http::sent_message_json({x->channel.type, x->sent_id},
-                                      found->messages.front());
+  auto json = offline_message_json(*services_.config, x->channel, x->sent_id,
+                                   found->messages.front());
   body.replace(0, x->json.size() - 1, json, 0, json.size() - 1);
   auto& total = x->in ? logged_bytes_ : unlogged_bytes_;
   total = total - x->json.size() + json.size();
