@@ -339,6 +339,7 @@ result<void, start_error> node::impl::open_listeners() {
   auto options = http_options_of();
   options.console = console_parts_of();
   options.disk = disk_files_;
+  options.before_send = user_services_->before_send;
   if (!config_->client_api.addr.empty() && !config_->node.receive_move) {
     auto of_clients = options;
     of_clients.connections_max = files_.client_api;

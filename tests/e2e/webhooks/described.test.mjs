@@ -22,7 +22,7 @@ const namesIn = (x) => valuesIn(x).flatMap((y) => /^#\/components\/schemas\/(.*)
 it('names the body of each webhook, and each object in it', () => {
   const { schemas } = description.components;
   const bodies = valuesIn(description['x-webhooks']).flatMap((x) => x?.['application/json']?.schema ?? []);
-  assert.equal(bodies.length, events.length + 1, 'the veto also has a response');
+  assert.equal(bodies.length, events.length + 2, 'both forms of the veto also have a response');
   for (const body of bodies)
     assert.deepEqual(Object.keys(body), ['$ref']);
   // The loop also visits the names that it adds.
@@ -43,9 +43,10 @@ it('has no schema that a generator drops because nothing refers to it', () => {
 
 it('sends each webhook and each standard payload as described', async (t) => {
   const back = await BackEnd.start(t);
-  back.answer = ({ event, body }) => (event === 'msg.veto' ? body.map(() => true) : 200);
+  back.answer = ({ event, body }) => (event === 'msg.veto' ? body.map(() => true) : { allow: true });
   const node = await chatNode(...back.options, `--webhook.veto-addr=${back.url}`,
-    `--webhook.focus-events=${events.filter((x) => x !== 'msg.veto')}`, '--webhook.unread-delay=1s',
+    `--webhook.before-send-addr=${back.url}`, '--webhook.before-send-timeout=4s',
+    `--webhook.focus-events=${events.filter((x) => !['msg.veto', 'msg.before_send'].includes(x))}`, '--webhook.unread-delay=1s',
     '--moderation.on=true', '--client-api.groups-on=true', '--client-api.group-lines-on=true',
     '--files.dir=files', '--storage.free-bytes-min=0');
   t.after(() => node.discard());
