@@ -11,10 +11,8 @@ namespace jindou::actors::http {
 json_response send_with_reason(http_call& call, send_request request) {
   CO_TRY(sent, co_await submit_message(call, request));
   const auto reason = wire::reason_of(sent.verdict);
-  // A message gets its id in the channel, so this one has stopped before.
-  const auto hook_has_failed = call.options.before_send && sent.message_id == 0
-                               && sent.verdict == errc::unavailable;
-  if ((reason == wire::reason::system_error && !hook_has_failed)
+  // A failure of `msg.before_send` has its own reason, and is not the node's.
+  if ((reason == wire::reason::system_error && sent.veto_reason == 0)
       || reason == wire::reason::rate_limit)
     co_return error_of(sent.verdict, call.options.node);
   const auto is_sent = reason == wire::reason::success;
