@@ -32,7 +32,7 @@ result<void, api_error> check_poll(const http_call& call,
   command::append_message x;
   x.flags |= request.flags.no_persist ? no_persist : 0;
   x.flags |= request.flags.sync_once ? sync_once : 0;
-  x.setting = request.stream ? wire::setting::stream : std::uint8_t{0};
+  x.setting = request.setting;
   x.payload = request.payload;
   if (const auto rule = broken_poll_rule(x); !rule.empty())
     return invalid_request("the poll is invalid: " + std::string{rule});
