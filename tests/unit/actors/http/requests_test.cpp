@@ -159,7 +159,7 @@ TEST(requests_test, send_reads_all_fields) {
   EXPECT_EQ(x->payload, "hi");
   EXPECT_EQ(x->client_msg_no, "n");
   EXPECT_EQ(x->expire, 4294967295u);
-  EXPECT_TRUE(x->stream);
+  EXPECT_EQ(x->setting, wire::setting::stream);
 }
 
 TEST(requests_test, send_speaks_for_the_system_by_default) {
