@@ -100,7 +100,7 @@ std::string device_text(const online_device& x) {
 
 std::string connection_json(const connection_row& x, std::uint64_t now,
                             node_id self) {
-  const auto& [uid, device] = x.who;
+  const auto& [uid, device, device_id] = x.who;
   const auto& load = x.load;
   auto colon = x.address.rfind(':');
   return json_object{}
