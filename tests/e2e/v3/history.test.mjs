@@ -4,6 +4,7 @@ import { after, before, describe, test } from 'node:test';
 
 import { Api, base64, group, plain } from '../support/api.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
+import { httpCall } from '../support/http_call.mjs';
 import { NodeProcess, eventually } from '../support/node_process.mjs';
 import { quoting, text } from '../support/raw_chat.mjs';
 import { completeSearch } from '../support/search.mjs';
@@ -58,7 +59,8 @@ describe('the floor', () => {
   /** Returns the calls that show `secret` to the user, or that quote it. */
   async function callsWithSecret(uid, chat, { old, reply, update_cursor }) {
     const reader = { ...chat, login_uid: uid };
-    const get = (path, more) => v3.post(`${path}?${new URLSearchParams({ ...reader, ...more })}`);
+    const get = (path, more) => httpCall(v3.http, `${path}?${new URLSearchParams({ ...reader, ...more })}`,
+      { headers: { token: String(v3.token) } }).then((x) => ({ status: x.status, body: JSON.parse(x.text) }));
     const own = new ClientApi(v3, uid);
     const search = { uid, payload: { content: 'text' } };
     const all = {
@@ -103,8 +105,9 @@ describe('the floor', () => {
       await v3.addUsers(early, late);
       const chat = await newGroup(v3, `floor${i}`, early, ...way.before ?? [late]);
       await send(v3, chat, text(''), { client_msg_no: 'streamed', is_stream: 1 });
-      await v3.must('/message/event', { ...chat, from_uid: 'ann', client_msg_no: 'streamed', event_id: 'e',
-        event_type: 'stream.delta', payload: { kind: 'text', delta: 'secret' } });
+      for (const [type, payload] of [['delta', { kind: 'text', delta: 'secret' }], ['close', {}]])
+        await v3.must('/message/event', { ...chat, from_uid: 'ann', client_msg_no: 'streamed', event_id: type,
+          event_type: `stream.${type}`, payload });
       const old = await stored(chat, text('secret text'), 'old');
       await v3.must('/message/pin', { ...chat, message_id: old.id, pinned: 1 });
       await v3.must('/reaction/set', { ...chat, login_uid: 'ann', message_id: old.id, emoji: '🤫' });
