@@ -67,15 +67,15 @@ test('groups that no list of v2 names keep their flags and members', async () =>
 test('a later run lifts the bans that v2 has lifted', async () => {
   const v2 = await startV2();
   v2.record('pardoned', { ban: 1, send_ban: 1 });
-  v2.record('pardoned', { send_ban: 1 }, 1);
+  v2.record('unmuted', { send_ban: 1 }, 1);
   await v2.move(0);
   // The send ban of a group has no effect in v2, so it must get none here.
   assert.deepEqual(await stateOf('pardoned'), { exists: 1, ban: 1 });
-  assert.deepEqual(await stateOf('pardoned', 1), { exists: 1, send_ban: 1 });
+  assert.deepEqual(await stateOf('unmuted', 1), { exists: 1, send_ban: 1 });
   v2.record('pardoned', {});
-  v2.record('pardoned', {}, 1);
+  v2.record('unmuted', {}, 1);
   await v2.move(0, '--final');
-  assert.deepEqual(await stateOf('pardoned', 1), { exists: 1 });
+  assert.deepEqual(await stateOf('unmuted', 1), { exists: 1 });
   assert.deepEqual(await stateOf('pardoned'), { exists: 1 });
 });
 
