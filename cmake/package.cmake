@@ -36,7 +36,7 @@ set(CPACK_PACKAGE_VENDOR "the jindou project")
 set(CPACK_PACKAGE_CONTACT "the jindou project <root@localhost>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "instant-messaging server made of actors")
 set(CPACK_PACKAGE_DESCRIPTION
-    "Serves clients and back ends of WuKongIM v2. Every acknowledged message is on disk."
+    "Serves clients and back ends of WuKongIM v2 and v3. Every acknowledged message is on disk."
 )
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
