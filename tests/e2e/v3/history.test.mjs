@@ -200,6 +200,22 @@ describe('/conversation/list', () => {
     assert.deepEqual([ids.sort(), pages], [peers.sort(), 2]);
   });
 
+  test('asks for a reset after an erasure, because it cannot name the erased chat', async () => {
+    const chat = await newGroup(usual, 'erased', 'eli');
+    await send(usual, chat, text());
+    await usual.must('/conversations/activate', { uid: 'eli', ...chat });
+    await usual.must('/message/cmd/bind', { uid: 'eli', ...chat });
+    await usual.must('/message/cmd/unbind', { uid: 'eli', ...chat });
+    const list = (completed_coverage) => usual.must('/conversation/list', { uid: 'eli', completed_coverage });
+    const { coverage } = await list();
+    assert.equal((await list(coverage)).reset_required, false);
+    await usual.must('/channel/erase', chat);
+    await eventually(async () => (await list(coverage)).reset_required, 'the reset');
+    await eventually(async () => !JSON.stringify(await usual.must('/user/export', { uid: 'eli' })).includes('erased'), 'the erasure');
+    const { conversations, deletes, reset_required } = await list();
+    assert.deepEqual([conversations, deletes, reset_required], [[], [], false]);
+  });
+
   test('rejects a wrong limit or cursor', async () => {
     for (const wrong of [{ limit: 201 }, { limit: -1 }, { cursor: 'a0' }, { cursor: 'c' }, { cursor: 'other' }])
       assert.equal((await usual.post('/conversation/list', { uid: 'lea', ...wrong })).status, 400, JSON.stringify(wrong));
