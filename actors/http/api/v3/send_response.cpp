@@ -4,6 +4,7 @@
 #include "actors/http/api/json/json_text.hpp"
 #include "messages/wire/reason.hpp"
 
+#include <string>
 #include <utility>
 
 namespace jindou::actors::http {
@@ -16,8 +17,10 @@ json_response send_with_reason(http_call& call, send_request request) {
       || reason == wire::reason::rate_limit)
     co_return error_of(sent.verdict, call.options.node);
   const auto is_sent = reason == wire::reason::success;
+  const auto id = is_sent ? sent.message_id : 0;
   json_object res;
-  res.number("message_id", is_sent ? sent.message_id : 0)
+  res.number("message_id", id)
+    .text("message_idstr", std::to_string(id))
     .number("message_seq", is_sent ? sent.seq : 0)
     .text("client_msg_no", request.client_msg_no)
     .number("reason", sent.veto_reason != 0 ? sent.veto_reason
