@@ -45,8 +45,8 @@ test("the events of a client's message name it, and the peer of each reader", as
   await api.ok('/message/event', delta);
   await settle(node);
   const namesOf = (client) => dataOf(client).map((x) => [x.channel_id, x.message_id, x.message_seq]);
-  assert.deepEqual(namesOf(ann), [['bot', String(ack.messageId), '1']]);
-  assert.deepEqual(namesOf(bot), [['ann', String(ack.messageId), '1']]);
+  assert.deepEqual(namesOf(ann), [['bot', String(ack.id), '1']]);
+  assert.deepEqual(namesOf(bot), [['ann', String(ack.id), '1']]);
 });
 
 test('each member of a group gets the form of its address, also without those rules', async (t) => {
