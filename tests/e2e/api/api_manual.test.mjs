@@ -143,7 +143,8 @@ test('each response that has a message id also has it as a string', () => {
   for (const { path, name, types, owner } of found) {
     if (types.every((x) => x === 'string'))
       continue;
-    assert.ok(owner.required.includes(`${name}str`), `${path} ${name}`);
+    // Without `required`, both can be absent. Api.call checks that they come together.
+    assert.ok(owner.required?.includes(`${name}str`) ?? true, `${path} ${name}`);
     assert.deepEqual(typesOf(owner.properties[`${name}str`]), ['string'], path);
   }
 });

@@ -35,7 +35,8 @@ async function sender(node, uid) {
     { clientMsgNo: `${uid}-${device.lastSeq}` })).reason;
 }
 
-const reasonOf = async (to, from_uid, more) => (await v3.must('/message/send', { ...to, from_uid, payload, ...more })).reason;
+const reasonOf = async (to, from_uid, more) =>
+  (await (await Api.of(v3)).ok('/message/send', { ...to, from_uid, payload, ...more })).reason;
 
 async function outcome(node, path, body) {
   const { status, body: { code } } = await node.post(path, body);
@@ -206,6 +207,7 @@ test("with v2's rules, only the new call gives a group a send ban", async (t) =>
 test('an erasure keeps the send ban of a user, and ends that of a group', async () => {
   const [to, user] = [await newGroup(plain, 'erased', ['eve'], { send_ban: 1 }), { uid: 'eve' }];
   await plain.must('/user/send_ban', { ...user, send_ban: 1 });
+  assert.match(await plain.must('/user/export', user), /"type":"send_ban".*"version":1/);
   await plain.erase('eve');
   assert.deepEqual(await banOf(plain, '/user/send_ban', user), [1, '0']);
   const send = await sender(plain, 'eve');
