@@ -14,6 +14,24 @@ import { ask, reaches } from './contents.mjs';
 /** @param {World} w */
 const anyModerator = (w) => w.dice.pick([w.admin, 'back end']);
 
+/** @param {World} w @param {string} uid */
+async function logOutDevice(w, uid) {
+  const device = { uid, device_flag: 2, device_id: 'lost' };
+  const logIn = async () => {
+    const client = new Client(uid, 'own', { deviceFlag: 2, deviceId: 'lost' });
+    w.t.after(() => client.close());
+    await client.login(w.node.tcp);
+    return client;
+  };
+  await w.node.must('/user/token', { ...device, token: 'own' });
+  const lost = await logIn();
+  assert.equal(lost.connack.reason, 1);
+  w.done.push(`a device of ${uid} is logged out`);
+  await w.node.must('/user/device_quit', device);
+  await eventually(() => lost.disconnect, 'the DISCONNECT of the device');
+  assert.equal((await logIn()).connack.reason, 2);
+}
+
 /** A further second of life keeps the node from returning an earlier link. @param {World} w */
 const makeLink = async (w, more) => (await w.call(w.admin, '/channel/invite_add', { expires_in: 3_600 + ++w.count, ...more })).token;
 
@@ -130,22 +148,7 @@ export const sanctions = {
     await w.as(uid, token).ok('/user/revoke_jwts');
     await other.gone();
     assert.equal(await w.connect(uid, token), undefined);
-  },
-  async logOutDevice(w, uid = w.person((x) => !x.banned)) {
-    const device = { uid, device_flag: 2, device_id: 'lost' };
-    const logIn = async () => {
-      const client = new Client(uid, 'own', { deviceFlag: 2, deviceId: 'lost' });
-      w.t.after(() => client.close());
-      await client.login(w.node.tcp);
-      return client;
-    };
-    await w.node.must('/user/token', { ...device, token: 'own' });
-    const lost = await logIn();
-    assert.equal(lost.connack.reason, 1);
-    w.done.push(`a device of ${uid} is logged out`);
-    await w.node.must('/user/device_quit', device);
-    await eventually(() => lost.disconnect, 'the DISCONNECT of the device');
-    assert.equal((await logIn()).connack.reason, 2);
+    await logOutDevice(w, uid);
   },
 };
 

@@ -1,13 +1,17 @@
 // Tests the tokens of single devices, the logout of a device or a session, and the webhook about sessions.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 import { BackEnd, nodeFor } from '../support/back_end.mjs';
 import { Client } from '../support/client5.mjs';
 import { ClientApi, clientApiOn } from '../support/client_api.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { loadStore, writerOptionsOff } from '../support/golden_stores.mjs';
+import { nowInSeconds, secretFile, signJwt } from '../support/jwt.mjs';
 import { eventually, NodeProcess } from '../support/node_process.mjs';
 import { settle } from '../support/settle.mjs';
+import { ask } from '../support/shell.mjs';
 
 const [success, authFail, banned] = [1, 2, 19];
 const clients = [];
@@ -82,6 +86,7 @@ test('the logout of a device leaves the others, and their pushes', async () => {
   assert.deepEqual([await statusOf('ben', 'lost'), await statusOf('ben', 'kept')], [401, 200]);
   assert.deepEqual((await exported('ben', 'push_registration')).map((x) => x.fallback).sort(), ['kept', 'named']);
   assert.deepEqual((await exported('ben', 'push_device')).map((x) => x.device_id).sort(), ['kept', 'third']);
+  assert.deepEqual((await ask(node, 'user ben tokens')).rows.map((x) => `${x.device_id} ${x.token}`), ['kept yes', 'lost revoked']);
   await give('ben', 'again', 'lost');
   assert.equal(await reasonOf('ben', 'again', 'lost'), success);
 });
@@ -133,6 +138,37 @@ test('an invalid field logs nobody out', async () => {
     assert.equal((await node.post('/user/device_quit', { uid: 'dan', device_flag: 1, ...x })).status, 400);
   assert.equal((await node.post('/user/token', { uid: 'dan', token: 'u', device_flag: 1, device_id: ' ' })).status, 400);
   assert.equal(await reasonOf('dan', 't', 'a'), success);
+});
+
+test('a logged-out device cannot return with its JWT, and the others can with a new one', async (t) => {
+  const { secret, option } = secretFile(node.dataFolder);
+  const other = await nodeFor(t, [option]);
+  const old = signJwt(secret, { sub: 'fay', iat: nowInSeconds() - 5 });
+  const [lost, kept] = [await logIn('fay', old, 'lost', other), await logIn('fay', old, 'kept', other)];
+  await quit('fay', { device_id: 'lost', device_flag: -1, reason: 'bye' }, other);
+  assert.deepEqual(await lastWords(lost), { reason: 12, text: 'bye' });
+  await eventually(() => kept.closed, 'the end of the other session');
+  assert.equal(kept.disconnect, undefined);
+  assert.equal(await reasonOf('fay', old, 'another', other), authFail);
+  assert.equal(await reasonOf('fay', signJwt(secret, { sub: 'fay' }), 'kept', other), success);
+});
+
+test('before the upgrade, a device id changes nothing, and a logout with a reason works', async (t) => {
+  const cluster = await Cluster.plan(['--cluster.groups=2', ...writerOptionsOff]);
+  t.after(() => cluster.discard());
+  for (const x of cluster.nodes)
+    loadStore(fileURLToPath(new URL(`../../golden/data-v16/member-${x.id}`, import.meta.url)), x);
+  await cluster.run();
+  const at = cluster.node(1);
+  await give('gus', 'shared', undefined, {}, at);
+  const client = await logIn('gus', 'shared', 'a', at);
+  for (const path of ['/user/token', '/user/device_quit'])
+    assert.equal((await at.post(path, { uid: 'gus', token: 'own', device_flag: 1, device_id: 'a' })).body.code, 'needs_upgrade');
+  assert.equal(await reasonOf('gus', 'shared', 'b', at), success);
+  assert.equal(client.disconnect, undefined);
+  await quit('gus', { reason: 'bye' }, at);
+  await lastWords(client);
+  assert.equal(await reasonOf('gus', 'shared', 'a', at), authFail);
 });
 
 test('only the rules of v3 have the calls for its cache', async (t) => {
