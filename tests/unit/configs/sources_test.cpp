@@ -141,9 +141,10 @@ TEST_F(sources_test, rejects_a_variable_that_nearly_matches_an_option) {
     EXPECT_FALSE(has_part(x.text, "s3cret"));
   }
   // Back ends and the examples have such variables.
-  for (const std::string name : {"URL", "API", "CLIENT_API", "DATA", "TOKEN",
-                                 "SOCKET", "JWT_SECRET", "WEBHOOK_SECRET"})
+  for (const std::string name :
+       {"URL", "API", "CLIENT_API", "DATA", "TOKEN", "SOCKET", "JWT_SECRET"})
     EXPECT_EQ(started({{"JINDOU_" + name, "x"}}).warnings.size(), 1U) << name;
+  EXPECT_EQ(started({{"JINDOU_WEBHOOK_SECRET", "x"}}).webhook.secret, "x");
 }
 
 TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
