@@ -285,7 +285,7 @@ TEST(command_test, covers_every_alternative_with_its_own_code) {
             command::conversations_drop::declared.code);
   EXPECT_EQ(command::op_of(command::event_put{}),
             command::event_put::declared.code);
-  EXPECT_EQ(command::op_count, 95U);
+  EXPECT_EQ(command::op_count, 96U);
 }
 
 TEST(command_test, appends_the_owner_and_the_offset_of_an_event) {
