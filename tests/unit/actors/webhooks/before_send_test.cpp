@@ -55,6 +55,12 @@ protected:
     done(std::move(x));
   }
 
+  void let_pass(bool timeouts, bool errors) {
+    test::edit chosen{services.config};
+    chosen->webhook.before_send_on_timeout = timeouts ? "allow" : "deny";
+    chosen->webhook.before_send_on_error = errors ? "allow" : "deny";
+  }
+
   errc error_after(response x) {
     ask({"team"});
     respond(std::move(x));
@@ -110,10 +116,8 @@ TEST_F(before_send_test, asks_only_about_messages_that_their_channel_takes) {
 }
 
 TEST_F(before_send_test, has_separate_rules_for_timeouts_and_errors) {
-  auto& chosen = test::edit(services.config)->webhook;
   for (const auto timeout_passes : {true, false}) {
-    chosen.before_send_on_timeout = timeout_passes ? "allow" : "deny";
-    chosen.before_send_on_error = timeout_passes ? "deny" : "allow";
+    let_pass(timeout_passes, !timeout_passes);
     EXPECT_EQ(error_after({.timed_out = true}) == errc::none, timeout_passes);
     for (const auto& x : {response{}, response{500}, response{200, "{}"},
                           response{201, allowed.body}})
@@ -123,8 +127,8 @@ TEST_F(before_send_test, has_separate_rules_for_timeouts_and_errors) {
 }
 
 TEST_F(before_send_test, lets_no_flood_and_no_large_message_pass_unchecked) {
-  auto& chosen = test::edit(services.config)->webhook;
-  chosen.before_send_on_timeout = chosen.before_send_on_error = "allow";
+  let_pass(true, true);
+  EXPECT_EQ(error_after({500}), errc::none);
   EXPECT_EQ(error_after({.crowded = true}), errc::busy);
   EXPECT_EQ(error_after({.found_no_connection = true}), errc::busy);
   EXPECT_EQ(error_after({413}), errc::too_large);
