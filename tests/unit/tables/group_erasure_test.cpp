@@ -158,7 +158,7 @@ TEST_F(group_erasure_test, knows_every_table_without_the_id_of_a_channel) {
     "file_totals", "daily_uploads", "last_seen", "privacy", "new_contact",
     "invitation_rule", "report", "report_list", "daily_reports", "kept_subject",
     "push_registration", "push_owner", "push_changes", "push_options",
-    "test_memo"};
+    "device_token", "revoked_device", "push_device", "test_memo"};
   for (const auto* of : keyed::all_feature_tables())
     EXPECT_NE(of->has(keyed::content::channel_id), known.contains(of->name))
       << of->name;
