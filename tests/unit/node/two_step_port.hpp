@@ -46,6 +46,7 @@ public:
   void raise_level(feature_level x) {
     const std::lock_guard guard{mx_};
     store_->run(store_->make.level(x));
+    slots().cache_validity->set_upgraded(x == newest_feature_level);
   }
 
   /// Lets all proposals fail after the next `n`.
