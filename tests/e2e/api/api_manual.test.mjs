@@ -206,9 +206,9 @@ test('single messages and a whole stream are as v2 has shown them', async (t) =>
   const frames = answers.flatMap((x) => x.receiver_gets ?? [])
     .filter((x) => x.frame === 'EVENT');
   await eventually(() => ben.events.length >= frames.length, 'the EVENTs');
-  const fields = (x) => [x.id, x.type, Number(x.timestamp),
-    // v2 has neither `offset` nor `message_idstr` in an event.
-    comparable(x.data.replace(/"(offset|message_idstr)":[\d"]+,/g, ''))];
+  // v2 has none of these fields in an event.
+  const added = /,"(offset|message_idstr|message_seq|event_id|event_type|timestamp|text_offset)":[\w."]+/g;
+  const fields = (x) => [x.id, x.type, Number(x.timestamp), comparable(x.data.replace(added, ''))];
   assert.deepEqual(ben.events.map(fields), frames.map(fields));
 });
 
