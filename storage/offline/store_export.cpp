@@ -187,7 +187,10 @@ private:
 
   result<void> give_revised(const channel& of, const channel_cursor& at,
                             revision_row row) const {
-    if (auto x = message_of(std::move(row)))
+    const auto x = message_of(std::move(row));
+    if (x && (x->body.flags & command::append_flags::expired) != 0)
+      return {};
+    if (x)
       return to_({at.id, at.given, x->record.span(), x->version, x->updated});
     store_.found(words_of(of.row.key, at.given));
     return {};

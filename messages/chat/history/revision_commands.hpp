@@ -63,6 +63,9 @@ enum class changer : std::uint8_t {
   moderator = 3,
   back_end = 4,
   erasure = 5,
+  /// An erasure deletes messages whose lifetime has ended. No read returns
+  /// their tombstones. It needs feature level 11.
+  expiry = 6,
 };
 
 struct change_author {
@@ -71,7 +74,7 @@ struct change_author {
   std::string uid = {};
 
   static void fields(auto& x, auto& f) {
-    f.up_to(x.kind, changer::erasure).name(x.uid);
+    f.up_to(x.kind, changer::expiry).name(x.uid);
   }
 
   bool operator==(const change_author&) const = default;
@@ -115,6 +118,10 @@ struct messages_delete {
   /// It needs feature level 9. An administrator counts as the author of the
   /// administrator's own messages.
   std::optional<change_author> by = {};
+
+  bool is_of_expired() const {
+    return by && by->kind == changer::expiry;
+  }
 
   static constexpr traits declared{
     .code = op{21},

@@ -50,7 +50,7 @@ constexpr std::uint16_t imported = 32;
 constexpr std::uint16_t no_fan_out = 64;
 /// The record is a tombstone: a placeholder that version 5 of the store format
 /// wrote in place of an expired message. It keeps only the message id and the
-/// channel.
+/// channel. The tombstone of `changer::expiry` has this flag too.
 constexpr std::uint16_t expired = 128;
 /// The record has a `sent_checksum`, because the veto webhook has replaced the
 /// payload. That needs feature level 3. With `once`, it is the checksum of the

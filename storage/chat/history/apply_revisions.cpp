@@ -39,8 +39,11 @@ void stamp_revision(revision_row& x, group_id group, std::uint64_t time) {
 }
 
 byte_vector tombstone_record(const channel_row& of,
-                             const command::deleted_message& x) {
+                             const command::deleted_message& x,
+                             bool has_expired = false) {
   command::append_message body;
+  if (has_expired)
+    body.flags = command::append_flags::expired;
   body.message_id = x.message_id;
   body.chan_no = of.chan_no;
   body.channel_type = of.key.type;
@@ -82,7 +85,9 @@ result<void> note_change_author(state& in, const channel_key& channel,
 
 command::change_author author_of_deletion(const command::messages_delete& x,
                                           std::size_t item) {
-  auto res = x.by.value_or(command::change_author{});
+  if (!x.by || x.is_of_expired())
+    return {};
+  auto res = *x.by;
   if (!res.uid.empty() && res.uid == x.messages[item].from_uid)
     return {command::changer::author};
   return res;
@@ -198,7 +203,7 @@ result<void> revision_rules::on(const command::messages_delete& x) {
     REFUSE_IF(objection_to_user_change(found->row));
   res_.chan_no = found->row.chan_no;
   for (std::size_t i = 0; i < x.messages.size(); ++i) {
-    TRY(delete_message(*found, x.messages[i], i));
+    TRY(delete_message(*found, x.messages[i], i, x.is_of_expired()));
     if ((res_.changed >> i & 1U) != 0)
       TRY(note_change_author(state_, x.channel, x.messages[i].seq,
                              author_of_deletion(x, i)));
@@ -210,7 +215,8 @@ result<void> revision_rules::on(const command::messages_delete& x) {
 /// and conversation lists skip it without reading its tombstone.
 result<void> revision_rules::delete_message(channel& in,
                                             const command::deleted_message& x,
-                                            std::size_t item) {
+                                            std::size_t item,
+                                            bool has_expired) {
   if (x.seq <= in.row.removed_to || x.seq > in.head.last_seq
       || x.entry >= head_.index)
     return {};
@@ -226,11 +232,12 @@ result<void> revision_rules::delete_message(channel& in,
   TRY(drop_rows_of({state_, head_, in, message_stage::deletion, x.seq, x.seq,
                     std::span(&x.streamed, 1)}));
   res_.changed |= 1U << item;
+  // Without a change number, no feed or webhook reports the deletion.
+  const auto change = has_expired ? 0 : change_number_of(head_.index, item);
   return revise(in,
-                {x.seq, old ? old->entry : x.entry,
-                 change_number_of(head_.index, item), true, x.message_id,
+                {x.seq, old ? old->entry : x.entry, change, true, x.message_id,
                  old ? old->version + 1 : 1, head_.time,
-                 tombstone_record(in.row, x)},
+                 tombstone_record(in.row, x, has_expired)},
                 x.time);
 }
 

@@ -42,7 +42,7 @@ private:
   result<void> repeat_edit(const command::message_edit& x,
                            const edit_request_row& first);
   result<void> delete_message(channel& in, const command::deleted_message& x,
-                              std::size_t item);
+                              std::size_t item, bool has_expired);
   result<void> forget_sender(const channel& in,
                              const command::deleted_message& x,
                              revision_row tombstone);

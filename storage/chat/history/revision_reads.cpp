@@ -29,6 +29,15 @@ result<void> add_revision(state& in, const channel& of, std::size_t i,
   return {};
 }
 
+/// True for the tombstone of a message that had expired before its deletion.
+result<bool> is_of_expired(state& in, const revision_key& key) {
+  if (key.change != 0)
+    return false;
+  TRY(row, in.rows().find<revision_row>(key.chan_no, key.seq));
+  const auto x = row ? message_of(*std::move(row)) : std::nullopt;
+  return x && (x->body.flags & command::append_flags::expired) != 0;
+}
+
 /// Returns the size of the message, or 0 if it is left out.
 result<std::size_t> add_change(state& in, const revision_key& key,
                                revision_page& to) {
@@ -124,8 +133,11 @@ result<void> add_tombstones(state& in, const channel& of,
   else if (!seqs.empty() && seqs.size() == size)
     range.last = seqs.back();
   TRY(all, in.rows().revisions(range));
-  for (const auto& key : all)
-    seqs.push_back(key.seq);
+  for (const auto& key : all) {
+    TRY(has_expired, is_of_expired(in, key));
+    if (!has_expired)
+      seqs.push_back(key.seq);
+  }
   std::ranges::sort(seqs);
   if (auto extra = std::ssize(seqs) - static_cast<std::ptrdiff_t>(size);
       extra > 0 && newest)

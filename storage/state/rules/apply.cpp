@@ -57,10 +57,13 @@ bool has_user_flag(const command::any& x) {
          || (reaction != nullptr && reaction->by_user);
 }
 
-/// True if a deletion has its field `by` of feature level 9.
-bool names_its_author(const command::any& x) {
+/// Returns the feature level that the field `by` of a deletion needs, or 0.
+feature_level level_of_author(const command::any& x) {
   const auto* deletion = std::get_if<command::messages_delete>(&x);
-  return deletion != nullptr && deletion->by.has_value();
+  if (deletion == nullptr || !deletion->by)
+    return 0;
+  return deletion->is_of_expired() ? eleventh_feature_level
+                                   : ninth_feature_level;
 }
 
 /// Earlier releases cannot decode later commands, and all replicas must agree.
@@ -71,7 +74,7 @@ decode_at_level(const cut_row& mark, const record::head& head, byte_span rec) {
   auto res = command::decode(rec);
   if (res && mark.feature_level < seventh_feature_level && has_user_flag(*res))
     return errc::corrupt;
-  if (res && mark.feature_level < ninth_feature_level && names_its_author(*res))
+  if (res && mark.feature_level < level_of_author(*res))
     return errc::corrupt;
   return res;
 }

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
 import { exportedRecords } from '../support/export.mjs';
-import { eventually } from '../support/node_process.mjs';
-import { newGroup, newPair, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
+import { eventually, NodeProcess } from '../support/node_process.mjs';
+import { chatOptions, newGroup, newPair, nodeWithoutExpiry, startExpiry, text } from '../support/raw_chat.mjs';
 import { ask } from '../support/shell.mjs';
 
 it('removes a new message after its time, and keeps older and final ones', async (t) => {
@@ -34,4 +34,15 @@ it('removes a new message after its time, and keeps older and final ones', async
 
   await startExpiry(node);
   assert.deepEqual([await back.read(older), await back.read(brief), await record.back.read(final)], Array(3).fill(undefined));
+});
+
+it('does not show an expired message as recalled after the erasure of its sender', async (t) => {
+  const node = await NodeProcess.startFor(t, ...chatOptions.filter((x) => !x.startsWith('--retention.')));
+  const { back, ann } = await newGroup(node);
+  const [brief, lasting] = [await ann.send(text(), { expire: 1 }), await ann.send(text())];
+  await eventually(async () => !await back.read(brief), 'the expiry');
+  await node.erase(ann.uid);
+  const page = await back.ok('/channel/messagesync', { login_uid: '____system', include_deleted: 1, limit: 10 });
+  assert.deepEqual([page.messages.map((x) => x.message_seq), page.missing_seqs], [[lasting.seq], undefined]);
+  assert.equal(await back.read(brief), undefined);
 });

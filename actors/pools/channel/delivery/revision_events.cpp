@@ -24,10 +24,11 @@ struct credited_event {
 
 void add_deletions(const command::messages_delete& x, std::uint32_t bits,
                    std::vector<revised_message>& to) {
+  const auto type = x.is_of_expired() ? wire::update_events::expired
+                                      : wire::update_events::deleted;
   for (std::size_t i = 0; i < x.messages.size(); ++i)
     if (((bits >> i) & 1U) != 0)
-      to.push_back({wire::update_events::deleted, x.messages[i].message_id,
-                    x.messages[i].seq});
+      to.push_back({type, x.messages[i].message_id, x.messages[i].seq});
 }
 
 void add_removal(const command::any& x, const command::applied& done,

@@ -141,6 +141,9 @@ void user_scanner::add_walks() {
       removal = std::make_unique<storage::user_removal>(*options_.store, group_,
                                                         job->uid, is_first);
       removal->keep(job->kept, job->started);
+      removal->end_lifetimes(
+        {static_cast<std::uint64_t>(context_.node().expiry_ms()),
+         options_.config->retention.expire_on});
       if (auto places = finder_->places_of(job->uid))
         removal->restrict_to(*std::move(places));
     }

@@ -21,14 +21,18 @@ std::chrono::microseconds removal_step::time_at(std::uint64_t rate) const {
 }
 
 void removal_step::add_deletion(const channel_key& channel,
-                                const stored_message& x, bool keeps_streams) {
+                                const stored_message& x, bool keeps_streams,
+                                bool has_expired) {
   auto* last = commands.empty()
                  ? nullptr
                  : std::get_if<command::messages_delete>(&commands.back());
   if (last == nullptr || last->channel != channel
+      || last->is_of_expired() != has_expired
       || last->messages.size() == command::messages_delete::messages_max)
     last = &std::get<command::messages_delete>(
       commands.emplace_back(command::messages_delete{channel, {}}));
+  if (has_expired)
+    last->by = command::change_author{command::changer::expiry};
   last->messages.push_back(deletion_of(x));
   last->messages.back().from_uid.clear();
   if (keeps_streams)

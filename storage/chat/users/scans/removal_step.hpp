@@ -43,8 +43,9 @@ struct removal_step {
   std::chrono::microseconds time_at(std::uint64_t rate) const;
 
   /// Adds the deletion of a message, which leaves a tombstone without a sender.
+  /// If the message `has_expired`, nobody sees that tombstone.
   void add_deletion(const channel_key& channel, const stored_message& x,
-                    bool keeps_streams);
+                    bool keeps_streams, bool has_expired = false);
 };
 
 /// Returns the command that deletes a conversation or a row of a feature table.

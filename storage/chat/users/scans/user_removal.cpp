@@ -143,7 +143,9 @@ bool user_removal::delete_messages(user_channel& in, removal_step& out) {
   while (seq_ < in.last_relevant && !is_full(out))
     if (auto x = scan_.message(in, ++seq_);
         x && !(x->deleted && x->body.from_uid.empty()))
-      out.add_deletion(row.key, *x, scan_.shares_streams(in, *x));
+      out.add_deletion(row.key, *x, scan_.shares_streams(in, *x),
+                       scan_.level() >= eleventh_feature_level
+                         && lifetimes_.has_ended(*x));
   return seq_ >= in.last_relevant;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/catalog/command.hpp"
+#include "messages/chat/history/expiry.hpp"
 #include "messages/chat/users/erasure_job.hpp"
 #include "storage/chat/users/scans/removal_step.hpp"
 #include "storage/chat/users/scans/user_finder.hpp"
@@ -41,6 +42,12 @@ public:
     started_ = started;
   }
 
+  /// Says which messages readers no longer see, although they are still stored.
+  /// Shape: before the first step.
+  void end_lifetimes(expiry x) {
+    lifetimes_ = x;
+  }
+
   bool busy() const {
     return stage_ != stage::finished;
   }
@@ -74,6 +81,7 @@ private:
   bool first_round_;
   erasure_exceptions kept_;
   std::uint64_t started_ = 0;
+  expiry lifetimes_;
   stage stage_ = stage::account;
   chan_t chan_no_ = 1;
   /// The last visited message of that channel.

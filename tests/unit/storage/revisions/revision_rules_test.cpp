@@ -111,6 +111,23 @@ TEST_F(revision_rules_test, reports_which_messages_a_deletion_has_deleted) {
   EXPECT_EQ(count("edit_request"), 0);
 }
 
+TEST_F(revision_rules_test, shows_no_tombstone_of_an_expired_message) {
+  run(edit(2, "<new>"));
+  auto x = deletion({2, 4});
+  x.by = command::change_author{command::changer::expiry};
+  EXPECT_EQ(run(x).changed, 0b11U);
+  run(deletion({5}));
+  for (auto erased = 0; erased < 2; ++erased, erase()) {
+    const history_range all{.channel = a, .limit = 9, .with_deleted = true};
+    EXPECT_EQ(page(all), "1 3 5v1x 6 ");
+    EXPECT_TRUE(read(all).missing.empty());
+    EXPECT_EQ(listed(changes(0, 9)), "a5v1x ");
+  }
+  EXPECT_FALSE(files_hold("<new>"));
+  EXPECT_FALSE(files_hold("<a4>"));
+  EXPECT_TRUE(files_hold("<a3>"));
+}
+
 TEST_F(revision_rules_test, takes_the_sender_out_of_a_tombstone_silently) {
   auto x = deletion({2});
   x.messages[0].from_uid = "<ann>";
