@@ -72,7 +72,7 @@ test('an event that does not fit its message stores nothing', async () => {
       await api.refuses(/^message not found/, ...event('open', {}, more));
     await api.refuses(/^message not found/, ...deleted('open'));
     await api.refuses(/__finish__/, ...event('snapshot', {}, { event_key: '__finish__' }));
-    for (const more of [{ wake_uids: ['ann'] }, { wake_all: true }])
+    for (const more of [{ wake_uids: ['ann'] }, { wake_all: true }, { headers: { a: 'b' } }])
       await api.refuses(/not supported/, ...event('finish', {}, more));
   });
   assert.equal((await api.ok(...event('open'))).data.from_uid, 'bot');

@@ -106,6 +106,8 @@ waiting<result<void, api_error>> attach_stream_event(http_call& call,
                                                      command::event_put& x) {
   if (const auto fault = stream_event_fault(x.event); !fault.empty())
     co_return invalid_request(std::string{fault});
+  if (has_event_headers(call.request.body))
+    co_return invalid_request("the field headers is not supported");
   const auto done = co_await attach_to_stream(call, x);
   if (!done && done.error() == errc::not_found)
     co_return invalid_request(

@@ -3,6 +3,7 @@
 #include "actors/basics/net/trimmed.hpp"
 #include "actors/http/api/json/json_member.hpp"
 #include "actors/http/api/request_fields.hpp"
+#include "actors/http/api/v3/left_out_fields.hpp"
 #include "messages/basics/channel_id.hpp"
 #include "messages/system/numbers.hpp"
 #include "messages/text/text_encoding.hpp"
@@ -143,10 +144,7 @@ command::event_put parse_event(json_fields& x) {
   x.refuse_if(!seen_by.empty() && seen_by != "public" && seen_by != "private"
                 && seen_by != "restricted",
               "visibility must be public, private or restricted");
-  for (const auto* name : {"wake_uids", "wake_all"})
-    x.refuse_if(!x.json(name, SIZE_MAX).empty(),
-                "wake_uids and wake_all are not supported, because jindou has "
-                "no agent groups");
+  need_no_left_out_field(x);
   need_plain_sender(x, out.channel.type, out.from_uid);
   take_payload(out);
   if (out.effect == event_effect::append)
@@ -178,6 +176,13 @@ std::string_view stream_event_fault(const stream_state& x) {
   if (x.key == finish_stream && type != "stream.finish")
     return "only stream.finish can have the event_key __finish__";
   return {};
+}
+
+bool has_event_headers(std::string_view body) {
+  // The search spares nearly all events a second run of the parser.
+  return body.contains("\"headers\"")
+         && std::ranges::count(json_fields{body}.filled_names(), "headers")
+              != 0;
 }
 
 void make_idempotent(command::event_put& x) {
