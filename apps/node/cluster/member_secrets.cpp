@@ -86,7 +86,8 @@ secret_file webhook_secret_file(const option_values& x) {
   if (const auto all = actors::webhooks::destinations::of(x);
       path.empty() && all && !all->empty())
     path = x.node.data_dir + "/webhook.secret";
-  return {"webhook secret", x.webhook.secret.empty() ? std::move(path) : ""};
+  return {"webhook secret",
+          x.webhook.secret_text.empty() ? std::move(path) : ""};
 }
 
 secret_files secret_files_of(const option_values& x) {

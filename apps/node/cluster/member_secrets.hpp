@@ -29,8 +29,8 @@ std::string given_manager_token(const option_values& x);
 secret_file manager_token_file(const option_values& x);
 
 /// Returns the file of the secret that signs webhooks. Its path is empty if the
-/// node has neither that option nor a webhook, or if `webhook.secret` has the
-/// secret itself.
+/// node has neither that option nor a webhook, or if `webhook.secret-text` has
+/// the secret itself.
 secret_file webhook_secret_file(const option_values& x);
 
 secret_files secret_files_of(const option_values& x);

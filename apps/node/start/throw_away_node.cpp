@@ -77,9 +77,9 @@ void print_throw_away(const option_values& chosen, const banner_facts& x) {
   std::error_code ignored;
   // Without a webhook, the node has not created this secret.
   const auto signing
-    = chosen.webhook.secret.empty()
+    = chosen.webhook.secret_text.empty()
         ? secret_or_empty(chosen.webhook.secret_file, secret_of)
-        : chosen.webhook.secret;
+        : chosen.webhook.secret_text;
   const auto line
     = wire::json_object{}
         .text("version", x.version)

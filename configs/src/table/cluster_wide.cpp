@@ -75,8 +75,7 @@ constexpr std::string_view cluster_wide_names[]{
   "webhook.grpc-addr",
   "webhook.http-addr",
   "webhook.refusals-max",
-  "webhook.secret",
-  "webhook.secret-file",
+  "webhook.secret-",
   "webhook.unread-delay",
   "webhook.veto-",
 };

@@ -45,7 +45,7 @@ it('signs with the given secrets, and shows them nowhere', async (t) => {
   const back = await deciding(t);
   const secrets = { 'msg.notify': 'first-s3cret', 'msg.before_send': 'second-s3cret' };
   const node = await nodeFor(t, [...back.options, ...back.asking],
-    { JINDOU_WEBHOOK_SECRET: secrets['msg.notify'], JINDOU_WEBHOOK_BEFORE_SEND_SECRET: secrets['msg.before_send'] });
+    { JINDOU_WEBHOOK_SECRET_TEXT: secrets['msg.notify'], JINDOU_WEBHOOK_BEFORE_SEND_SECRET: secrets['msg.before_send'] });
   await say(node, 'hello');
   await back.hears('msg.notify', 'hello');
   for (const [event, secret] of Object.entries(secrets)) {

@@ -141,10 +141,9 @@ TEST_F(sources_test, rejects_a_variable_that_nearly_matches_an_option) {
     EXPECT_FALSE(has_part(x.text, "s3cret"));
   }
   // Back ends and the examples have such variables.
-  for (const std::string name :
-       {"URL", "API", "CLIENT_API", "DATA", "TOKEN", "SOCKET", "JWT_SECRET"})
+  for (const std::string name : {"URL", "API", "CLIENT_API", "DATA", "TOKEN",
+                                 "SOCKET", "JWT_SECRET", "WEBHOOK_SECRET"})
     EXPECT_EQ(started({{"JINDOU_" + name, "x"}}).warnings.size(), 1U) << name;
-  EXPECT_EQ(started({{"JINDOU_WEBHOOK_SECRET", "x"}}).webhook.secret, "x");
 }
 
 TEST_F(sources_test, a_closed_service_needs_the_allow_lists) {
@@ -271,7 +270,7 @@ TEST_F(sources_test, dumps_the_origin_of_each_value) {
          "environment WK_MANAGERUID\nmanager-uid = \"boss\"",
          "file " + yaml + ":2 (logger.level)\nlevel = \"error\"",
          "file " + path + ":4\non = false", "default\nreaders = 2",
-         "default of the compatibility mode\ntoken-auth-on = false"})
+         "default of WuKongIM v2\ntoken-auth-on = false"})
     EXPECT_TRUE(has_part(text, "\n; " + line + "\n")) << line;
 }
 

@@ -276,7 +276,7 @@ TEST_F(wukongim_toml_test, warns_of_other_settings_and_shows_no_secret) {
                            "[webhook]\nsecret = 'hush'\n"
                            "[webhook.beforesend]\nenabled = true";
   const auto x = started(text);
-  EXPECT_EQ(x.webhook.secret, "hush");
+  EXPECT_EQ(x.webhook.secret_text, "hush");
   EXPECT_EQ(warnings_with(x, "manager.auth_on, manager.jwt_secret have no"), 1);
   EXPECT_EQ(warnings_with(x, "beforesend.enabled has no effect: it is not"), 1);
   EXPECT_EQ(warnings_with(x, "hush"), 0);

@@ -102,7 +102,7 @@ destinations::of(const option_values& chosen) {
     read("webhook.before-send-addr", chosen.webhook.before_send_addr),
     hook::before_send);
   res.before_send_secret = chosen.webhook.before_send_secret;
-  res.secret = chosen.webhook.secret;
+  res.secret = chosen.webhook.secret_text;
   res.urls[index_of(hook::data_source)]
     = read("datasource.addr", chosen.datasource.addr);
   res.proxy = read("webhook.proxy", chosen.webhook.proxy);

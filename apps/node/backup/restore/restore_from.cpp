@@ -115,7 +115,7 @@ void warn_of_secrets(const configs::options& chosen,
              + ", which differs from the backup. If other programs use the "
                "secret of the backup, copy it over this file");
   const auto& signing = chosen.webhook.secret_file;
-  if (!signing.empty() && chosen.webhook.secret.empty()
+  if (!signing.empty() && chosen.webhook.secret_text.empty()
       && access(signing.c_str(), F_OK) != 0)
     complain(signing
              + " is missing. Put the webhook secret there, or the node creates "

@@ -50,7 +50,7 @@ constexpr counterpart all_counterparts[]{
   {"channel.message_retention_physical_gc_enable", type::boolean},
   {"delivery.enable", type::boolean},
   {"webhook.http_addr", type::string, "webhook.http-addr"},
-  {"webhook.secret", type::string, "webhook.secret"},
+  {"webhook.secret", type::string, "webhook.secret-text"},
   {"webhook.focus_events", type::list, "webhook.focus-events"},
   {"webhook.msg_notify_batch_max_items", type::number,
    "webhook.msg-notify-event-count-per-push"},
