@@ -102,10 +102,8 @@ struct rules {
       return unless_system({errc::not_found, rejection_cause::unknown_group});
     const auto closed
       = of_closed_for_sender(chat, member.flags, is_trusted(), options);
-    if (closed == errc::banned && spares_system())
-      return unless_system(closed);
     if (closed != errc::none)
-      return {closed};
+      return of_closed(closed);
     const auto asks_peer = !peer.empty() && !facts.peer_is_system;
     if (asks_peer && lacks(fact::peer))
       return need(fact::peer);
@@ -117,6 +115,11 @@ struct rules {
     if (lacks(fact::accounts) && (facts.is_system || facts.peer_is_system))
       return need(fact::accounts);
     return facts.from == origin::back_end ? granted : of_settings();
+  }
+
+  decision of_closed(const ruling& why) const {
+    return why == errc::banned && spares_system() ? unless_system(why)
+                                                  : decision{why};
   }
 
   /// The settings of a chat, for a user whom its lists allow to write.

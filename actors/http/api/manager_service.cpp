@@ -233,10 +233,8 @@ public:
     const auto why = open || asks ? std::nullopt : guard_.objection_to(head);
     if (why)
       return {.answer = plain_rejection(403, *why)};
-    if (!found && is_cache_call(*options_.config, head))
-      return {.answer = {200, ok_json()}};
     if (!found)
-      return {.answer = no_such_call(head)};
+      return {.answer = answer_without_route(head)};
     if (open)
       return admit_to(true,
                       [this, found](auto& x) { return run_open(*found, x); });
@@ -246,6 +244,11 @@ public:
   }
 
 private:
+  http_answer answer_without_route(const http_request& head) const {
+    return is_cache_call(*options_.config, head) ? http_answer{200, ok_json()}
+                                                 : no_such_call(head);
+  }
+
   const std::string& token_for(const route* x) const {
     auto operates = x != nullptr && x->who == access::operation;
     return operates && options_.manager_token.empty() ? options_.operation_token

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -247,11 +248,11 @@ void event_rule::end_open_streams(std::span<stream_state> all) {
 /// They take the sequence numbers before that of the finish, in key order.
 void event_rule::number_open_streams(std::span<stream_state> all) {
   auto seq = res.changed;
-  for (auto i = all.rbegin(); i != all.rend(); ++i) {
-    if (has_ended(i->status))
+  for (auto& one : std::views::reverse(all)) {
+    if (has_ended(one.status))
       continue;
-    close_by_finish(x.event, --seq, head.time, *i);
-    in.rows().put(stream_row{*i, of.chan_no, name});
+    close_by_finish(x.event, --seq, head.time, one);
+    in.rows().put(stream_row{one, of.chan_no, name});
   }
 }
 

@@ -74,7 +74,7 @@ waiting<result<bool>> add_unactivated(node_call& call, const std::string& uid,
       to.chats.push_back({std::move(some[i])});
   }
   to.is_last = some.size() < count;
-  co_return bool{to.is_last};
+  co_return result<bool>{to.is_last};
 }
 
 } // namespace

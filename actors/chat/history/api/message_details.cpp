@@ -104,6 +104,8 @@ waiting<result<void>> hide_all_quotes(http_call& call,
                                       const channel_key& channel,
                                       std::span<stored_message> messages,
                                       std::optional<message_seq> hidden_to) {
+  if (!has_rule(*call.options.config, dialect_rule::history_has_floor))
+    co_return result<void>{};
   if (!hidden_to) {
     CO_TRY(floor, co_await hidden_up_to(call, channel));
     hidden_to = floor;
@@ -118,8 +120,7 @@ waiting<result<void>> hide_all_quotes(http_call& call,
 waiting<result<shown_streams>>
 prepare_messages(http_call& call, const channel_key& channel,
                  std::span<stored_message> messages, wanted_details wanted) {
-  if (has_rule(*call.options.config, dialect_rule::history_has_floor))
-    CO_TRY(co_await hide_all_quotes(call, channel, messages, wanted.hidden_to));
+  CO_TRY(co_await hide_all_quotes(call, channel, messages, wanted.hidden_to));
   result<shown_streams> members = shown_streams{};
   if (wanted.streams)
     members = co_await read_streams(call, channel, messages, wanted.snapshots);

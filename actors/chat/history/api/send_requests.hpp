@@ -22,9 +22,9 @@ struct send_request {
   std::uint32_t expire = 0;
   /// The bits of `wire::setting`.
   std::uint8_t setting = 0;
-  std::string topic;
   /// The request names the device `____device`, to which no list applies.
   bool from_system_device = false;
+  std::string topic;
   /// Receivers instead of a channel.
   std::vector<std::string> subscribers;
   /// The message follows the duplicate rule of clients.

@@ -133,7 +133,7 @@ result<std::string> floored_reader(http_call& call) {
 waiting<result<bool>> is_system_reader(http_call& call, std::string uid) {
   CO_TRY(account, co_await read_member_facts(call, system_accounts::kept_in(),
                                              std::move(uid)));
-  co_return bool{account.allowed};
+  co_return result<bool>{account.allowed};
 }
 
 waiting<result<bool>> may_read_history(http_call& call, std::string uid,
