@@ -43,24 +43,6 @@ result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of) {
   return res;
 }
 
-result<due_reminders> view_of(const fetch_due_reminders& what, state& of) {
-  due_reminders res{.applied = of.mark().applied};
-  const auto add = [&](row_values& x) {
-    res.rows.push_back(keyed::take_row<keyed::reminder_due_row>(x));
-    return res.rows.back().due_ms <= what.until_ms
-           && res.rows.size() < fetch_due_reminders::rows_max;
-  };
-  TRY(of.rows().scan(rows_with<keyed::reminder_due_row>(), add));
-  return res;
-}
-
-result<std::vector<keyed::reminder_row>>
-view_of(const fetch_reminder_page& what, state& of) {
-  return of.rows().list(
-    rows_with<keyed::reminder_row>().after(what.after_uid, what.after_channel),
-    fetch_reminder_page::rows_max);
-}
-
 result<std::vector<push_registration>>
 stored_registrations_of(state& of, const std::string& uid) {
   TRY(rows, of.rows().list(rows_with<keyed::push_registration_row>(uid)));

@@ -1,22 +1,17 @@
 #pragma once
 
 #include "messages/chat/push/push_queries.hpp"
-#include "messages/chat/reminders/fetch_due_reminders.hpp"
-#include "messages/chat/reminders/fetch_reminder_page.hpp"
 #include "storage/state/state.hpp"
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-/// Responds to the queries for push registrations and reminders.
+/// Responds to the queries for push registrations.
 namespace jindou::storage {
 
 result<keyed::push_owner_row> view_of(const fetch_push_owner& what, state& of);
 result<old_push_rows> view_of(const fetch_old_push_rows& what, state& of);
-result<due_reminders> view_of(const fetch_due_reminders& what, state& of);
-result<std::vector<keyed::reminder_row>>
-view_of(const fetch_reminder_page& what, state& of);
 
 /// Returns all stored registrations of a user, with their options.
 result<std::vector<push_registration>>

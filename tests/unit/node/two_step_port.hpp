@@ -10,6 +10,7 @@
 #include "storage/chat/groups/social_reads.hpp"
 #include "storage/chat/marks/mark_reads.hpp"
 #include "storage/chat/push/push_reads.hpp"
+#include "storage/chat/reminders/reminder_reads.hpp"
 #include "storage/state/reads/repair_reads.hpp"
 #include "storage/state/reads/state_views.hpp"
 #include "tests/unit/storage/member_store.hpp"

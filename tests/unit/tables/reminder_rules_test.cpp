@@ -3,6 +3,7 @@
 #include "messages/chat/users/logout.hpp"
 #include "messages/tables/feature_rows.hpp"
 #include "storage/chat/push/push_reads.hpp"
+#include "storage/chat/reminders/reminder_reads.hpp"
 #include "tests/unit/storage/erasure/erasure_world.hpp"
 
 #include <string>

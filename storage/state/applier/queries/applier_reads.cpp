@@ -26,6 +26,7 @@
 #include "storage/chat/push/push_views.hpp"
 #include "storage/chat/reactions/reaction_news.hpp"
 #include "storage/chat/reactions/reaction_reads.hpp"
+#include "storage/chat/reminders/reminder_reads.hpp"
 #include "storage/chat/reports/report_reads.hpp"
 #include "storage/chat/streams/answers.hpp"
 #include "storage/chat/streams/stream_origins.hpp"
