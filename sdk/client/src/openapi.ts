@@ -1519,6 +1519,7 @@ export interface operations {
                                 readonly silence: string;
                             };
                             readonly role: number;
+                            readonly send_ban?: number;
                             readonly silenced?: number;
                             readonly slow_seconds?: number;
                             readonly stick: number;

@@ -9,14 +9,14 @@ PART_BYTES = 16 * 1024
 # `make docs` generates the list from `x-harmless-if-late` in openapi.json.
 HARMLESS = """
   /channel/bars /channel/describe /channel/erase_status /channel/get /channel/invites
-  /channel/list /channel/members /channel/messagesync /channel/messageupdates
-  /channel/notes /channel/observers /channel/receipts /channel/subscribers
-  /conversation/channels /conversation/counts /conversation/drafts /conversation/page
-  /conversation/search /conversation/sync /conversation/syncByChannels
-  /conversation/unread /features /file/limits /file/link /import/state /invite/preview
-  /message /message/choice /message/eventsync /message/extra/sync /message/pins
-  /message/send /message/sendbatch /message/thread /messages
-  /plugins/wk.plugin.search/usersearch /poll/close /poll/voters /push/info
+  /channel/list /channel/members /channel/messagesync /channel/messagesyncbatch
+  /channel/messageupdates /channel/notes /channel/observers /channel/receipts
+  /channel/subscribers /conversation/channels /conversation/counts /conversation/drafts
+  /conversation/list /conversation/page /conversation/search /conversation/sync
+  /conversation/syncByChannels /conversation/unread /features /file/limits /file/link
+  /import/state /invite/preview /message /message/choice /message/eventsync
+  /message/extra/sync /message/pins /message/send /message/sendbatch /message/thread
+  /messages /plugins/wk.plugin.search/usersearch /poll/close /poll/voters /push/info
   /reaction/list /reaction/sync /report/get /report/list /retention/get /route/batch
   /settle /user/blocked_groups /user/blocks /user/erase_status /user/export /user/list
   /user/onlinestatus /user/presence""".split()
