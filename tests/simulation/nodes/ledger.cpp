@@ -23,7 +23,8 @@ namespace {
 /// flags, to tell later which change a replica has. It takes the unused bits
 /// above the real flags, and real flags that have no effect here.
 constexpr std::uint32_t serial_bits
-  = ~((command::channel_flags::slowed << 1) - 1) | command::channel_flags::large
+  = ~((command::channel_flags::chat_send_ban << 1) - 1)
+    | command::channel_flags::large | command::channel_flags::send_ban
     | command::channel_flags::allow_stranger
     | command::channel_flags::muted_by_moderator
     | command::channel_flags::banned_by_moderator;
