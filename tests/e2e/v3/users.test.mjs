@@ -64,6 +64,15 @@ test('a device with its own token can use no other one', async () => {
   assert.deepEqual(row, { type: 'device_token', uid: 'ann', device_flag: 1, device_id: 'a', device_level: 0 });
 });
 
+test('the logout of a device without its flag closes a browser too', async () => {
+  await give('flagless', 'shared');
+  const [lost, kept] = [await logIn('flagless', 'shared', 'lost'), await logIn('flagless', 'shared', 'kept')];
+  await node.must('/user/device_quit', { uid: 'flagless', device_id: 'lost' });
+  await lastWords(lost);
+  assert.equal(await reasonOf('flagless', 'shared', 'lost'), authFail);
+  assert.equal(kept.disconnect, undefined);
+});
+
 test('the logout of a device leaves the others, and their pushes', async () => {
   await give('ben', 'shared');
   for (const id of ['lost', 'kept']) {

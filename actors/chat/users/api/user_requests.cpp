@@ -36,8 +36,9 @@ device_quit_request parse_device_quit(json_fields& x) {
   x.refuse_if(!out.device_id.empty() && out.session_id != 0,
               "device_id and session_id exclude each other");
   const auto flag = x.number("device_flag", -1, UINT8_MAX);
-  // A session needs no flag, so there an absent one does not mean 0.
-  if (flag >= 0 && (out.session_id == 0 || x.optional_flag("device_flag")))
+  // With the default 0, the logout of a lost browser would succeed and miss it.
+  const auto names_one = out.session_id != 0 || !out.device_id.empty();
+  if (flag >= 0 && (!names_one || x.optional_flag("device_flag")))
     out.device_flag = static_cast<std::uint8_t>(flag);
   out.reason = x.text("reason", logout_reason_bytes_max);
   if (const auto code = x.number("reason_code", 0, UINT8_MAX); code != 0)
