@@ -272,7 +272,7 @@ ending misfit(config_error found, const request& asked,
 ending v2_flag_without_mode(const std::string& name) {
   return wrong_usage(
     "--" + name + " is a flag of WuKongIM and requires --wukongim"
-    + (name == "config" ? ". Did you mean --config-file?" : ""));
+    + (name == "config" ? ". For a node.conf, use --config-file=FILE" : ""));
 }
 
 ending translated(const request& asked) {
