@@ -22,7 +22,7 @@ shared_bytes large_recv() {
   std::string payload(100'000, 'x');
   wire::recv_frame recv;
   recv.payload = payload;
-  return actors::encoded_frame(5, false, recv);
+  return actors::encoded_frame(6, false, recv);
 }
 
 /// What waits for clients: bytes in their outboxes, RECVs without RECVACK.
@@ -87,7 +87,7 @@ TEST_F(gateway_backlog_test, takes_over_a_bound_of_what_waits_for_all) {
   client.login("quick");
   auto quick = session_of("quick");
   auto all = actors::recv_memory::make(1'000'001);
-  auto small = actors::encoded_frame(5, false, wire::recv_frame{});
+  auto small = actors::encoded_frame(6, false, wire::recv_frame{});
   EXPECT_EQ(slow->send(small, slow), session::pushed::full);
   wait_until([this] { return closed_count == 1; });
   while (quick->send(small, quick) != session::pushed::wake)
@@ -181,7 +181,7 @@ TEST_F(gateway_backlog_test, resumes_writing_when_the_client_reads_on) {
     wire::recv_frame f;
     f.message_seq = i;
     f.payload = payload;
-    ASSERT_NE(from->send(actors::encoded_frame(5, false, f), from),
+    ASSERT_NE(from->send(actors::encoded_frame(6, false, f), from),
               session::pushed::full);
   }
   for (std::uint32_t i = 1; i <= n; ++i) {
@@ -203,7 +203,7 @@ TEST_F(gateway_backlog_test, writes_every_slice_of_a_push_to_many_sessions) {
   auto& loop = static_cast<actors::io_loop&>(receivers.front()->io());
   // No slice is written while this task runs.
   loop.poller().post([this, &loop, receivers] {
-    auto frame = actors::encoded_frame(5, false, wire::recv_frame{});
+    auto frame = actors::encoded_frame(6, false, wire::recv_frame{});
     for (auto& x : receivers)
       x->append(frame, {});
     options.senders->here_ms = INT64_MAX; // Others keep sending.

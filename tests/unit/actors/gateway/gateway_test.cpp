@@ -49,7 +49,7 @@ TEST_F(gateway_test, names_a_connection_by_node_boot_and_count) {
   test_client client{server->tcp_address()};
   client.login("wukong");
   wait_until([&] { return !batches.empty(); });
-  EXPECT_EQ(session_of("wukong")->id(), 0xffc0'0050'0000'0001U);
+  EXPECT_EQ(session_of("wukong")->id(), 0xffc0'005f'f800'0001U);
   EXPECT_EQ(connection_id_of(2, 1ULL << 18, 1ULL << 36), 2ULL << 54)
     << "what wraps stays within its bits";
 }

@@ -15,8 +15,8 @@ protected:
     wire::recv_frame f;
     f.message_seq = seq;
     f.payload = payload;
-    return {actors::encoded_frame(5, false, f),
-            actors::encoded_frame(5, false, wire::event_frame{}), 0, 1};
+    return {actors::encoded_frame(6, false, f),
+            actors::encoded_frame(6, false, wire::event_frame{}), 0, 1};
   }
 
   /// Returns the number of the next RECV, or 0 for a notice.

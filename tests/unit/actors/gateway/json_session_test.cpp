@@ -190,7 +190,7 @@ TEST_F(json_session_test, answers_a_refused_login_with_an_error) {
     client.say(connect_request_of("wukong"));
     auto answer = client.hear();
     EXPECT_EQ(answer["id"], "c");
-    EXPECT_EQ(answer["error"]["code"], 0);
+    EXPECT_EQ(answer["error"]["code"], 22);
     EXPECT_EQ(answer["error"]["message"], "connect refused: reasonCode 22");
     EXPECT_FALSE(answer.contains("result"));
     if (!websocket) {

@@ -59,7 +59,7 @@ protected:
     wire::recv_frame recv;
     recv.payload = payload;
     auto to = session_of("wukong");
-    auto block = actors::encoded_frame(5, false, recv);
+    auto block = actors::encoded_frame(6, false, recv);
     for (auto i = 0; i < n; ++i)
       ASSERT_NE(to->send(block, to), session::pushed::full);
     for (auto i = 0; i < n; ++i) {
@@ -142,7 +142,7 @@ TEST_F(tls_test, closes_on_a_slow_reader_between_two_frames) {
   wire::recv_frame recv;
   std::string payload(50'000, 'p');
   recv.payload = payload;
-  auto block = actors::encoded_frame(5, false, recv);
+  auto block = actors::encoded_frame(6, false, recv);
   auto to = session_of("wukong");
   auto outcome = session::pushed::queued;
   for (auto i = 0; i < 10'000 && outcome != session::pushed::full; ++i)
