@@ -270,7 +270,7 @@ TEST_F(sources_test, dumps_the_origin_of_each_value) {
          "environment WK_MANAGERUID\nmanager-uid = \"boss\"",
          "file " + yaml + ":2 (logger.level)\nlevel = \"error\"",
          "file " + path + ":4\non = false", "default\nreaders = 2",
-         "default of WuKongIM v2\ntoken-auth-on = false"})
+         "default of the compatibility mode\ntoken-auth-on = false"})
     EXPECT_TRUE(has_part(text, "\n; " + line + "\n")) << line;
 }
 
