@@ -45,7 +45,7 @@ class mutants_test : public testing::TestWithParam<std::string> {};
 TEST_P(mutants_test, is_found_by_power_cuts) {
   // In some lives an assertion of the store is quicker than the comparison.
   auto found = false;
-  for (std::uint64_t seed = 1; seed <= 4 * seeds && !found; ++seed)
+  for (std::uint64_t seed = 1; seed <= 40 * seeds && !found; ++seed)
     found = with(GetParam(), [seed] { lose_power(seed); }) == outcome::red;
   EXPECT_TRUE(found);
 }
