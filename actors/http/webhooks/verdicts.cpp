@@ -246,10 +246,7 @@ std::optional<veto_verdicts> read_verdicts(std::string_view body,
 
 std::optional<veto_verdict> read_decision(std::string_view body) {
   decision_object decision;
-  const auto text = json_of_body(body);
-  const auto read = wire::read_json(text, decision);
-  if (read.is != wire::json_extent::verdict::good
-      || text.find_first_not_of(" \t\r\n", read.at) != text.npos)
+  if (!wire::is_one_json_value(json_of_body(body), decision))
     return std::nullopt;
   return std::move(decision).verdict();
 }
