@@ -10,6 +10,8 @@
 #include "messages/basics/try.hpp"
 #include "messages/dialects.hpp"
 
+#include <algorithm>
+
 // The endpoints for the stream events of messages. Every event, including a
 // delta, goes through the log. All nodes therefore push the events in the same
 // order and after their message, and no text is lost if a node fails.
@@ -106,8 +108,6 @@ waiting<result<void, api_error>> attach_stream_event(http_call& call,
                                                      command::event_put& x) {
   if (const auto fault = stream_event_fault(x.event); !fault.empty())
     co_return invalid_request(std::string{fault});
-  if (has_event_headers(call.request.body))
-    co_return invalid_request("the field headers is not supported");
   const auto done = co_await attach_to_stream(call, x);
   if (!done && done.error() == errc::not_found)
     co_return invalid_request(
@@ -118,12 +118,23 @@ waiting<result<void, api_error>> attach_stream_event(http_call& call,
   co_return result<void, api_error>{};
 }
 
-json_response put_event(http_call& call, command::event_put x) {
+struct event_request {
+  command::event_put put;
+  bool has_headers = false;
+};
+
+event_request parse_event_request(json_fields& x) {
+  return {parse_event(x), std::ranges::count(x.filled_names(), "headers") != 0};
+}
+
+json_response put_event(http_call& call, event_request request) {
   const auto began_us = steady_us();
   const auto& config = *call.options.config;
-  const auto attach = has_rule(config, dialect_rule::events_need_stream)
-                        ? attach_stream_event
-                        : attach_event;
+  auto& x = request.put;
+  const auto needs_stream = has_rule(config, dialect_rule::events_need_stream);
+  if (needs_stream && request.has_headers)
+    co_return invalid_request("the field headers is not supported");
+  const auto attach = needs_stream ? attach_stream_event : attach_event;
   CO_TRY(co_await attach(call, x));
   if (call.is_upgraded()) {
     x.timeout_ms
@@ -169,7 +180,8 @@ waiting<result<std::string>> sync_events(http_call& call,
 
 std::span<const route> event_routes() {
   static constexpr route rows[]{
-    route::write("/message/event", steps<parse_event, put_event, ok_with>),
+    route::write("/message/event",
+                 steps<parse_event_request, put_event, ok_with>),
     route::read("/message/eventsync",
                 steps<parse_event_sync, sync_events, ok_with>)
       .with_reader(),

@@ -178,13 +178,6 @@ std::string_view stream_event_fault(const stream_state& x) {
   return {};
 }
 
-bool has_event_headers(std::string_view body) {
-  // The search spares nearly all events a second run of the parser.
-  return body.contains("\"headers\"")
-         && std::ranges::count(json_fields{body}.filled_names(), "headers")
-              != 0;
-}
-
 void make_idempotent(command::event_put& x) {
   x.is_idempotent = true;
   x.event.event_type = plain_event_type(x.event.event_type);

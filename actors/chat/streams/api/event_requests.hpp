@@ -24,9 +24,6 @@ std::string plain_event_type(std::string_view written);
 /// Says why `x` is none of the seven events of a stream. It is empty otherwise.
 std::string_view stream_event_fault(const stream_state& x);
 
-/// True if the body of an event fills `headers`, which only WuKongIM v2 takes.
-bool has_event_headers(std::string_view body);
-
 /// Lets the parsed event `x` be applied by the rule `events_are_idempotent`.
 void make_idempotent(command::event_put& x);
 
