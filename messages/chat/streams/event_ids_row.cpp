@@ -1,20 +1,21 @@
 #include "messages/chat/streams/event_ids_row.hpp"
 
 #include "messages/basics/hash.hpp"
+#include "messages/text/hex.hpp"
+
+#include <bit>
+#include <cstdint>
+#include <span>
 
 namespace jindou::keyed {
 
 namespace {
 
 std::string event_id_hash(std::string_view event_id) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string res(event_ids_row::hash_digits, '0');
-  auto hash = hash64{}.add(event_id).value();
-  for (auto& x : res) {
-    x = digits[hash % digits.size()];
-    hash /= digits.size();
-  }
-  return res;
+  // The bytes of the row must not depend on the machine.
+  static_assert(std::endian::native == std::endian::little);
+  const std::uint64_t hash = hash64{}.add(event_id).value();
+  return hex_of(std::as_bytes(std::span{&hash, 1}));
 }
 
 } // namespace
