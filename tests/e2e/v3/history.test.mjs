@@ -252,6 +252,21 @@ describe('the binding of commands', () => {
     assert.deepEqual((await v3.must('/message/sync', { uid: 'dan' })).map((x) => x.channel_id), ['ann']);
   });
 
+  test("a master device's RECVACK removes a command only with other rules", async () => {
+    for (const [node, left] of [[v3, ['acknowledged']], [usual, []]]) {
+      await node.must('/user/token', { uid: 'eva', token: 't', device_flag: 0, device_level: 1 });
+      const device = await node.login('eva', { token: 't', deviceFlag: 0 });
+      await node.must('/message/cmd/bind', { uid: 'eva', ...person('ann') });
+      await command(node, person('eva'), 'acknowledged');
+      await eventually(() => device.recvs.length === 1, 'the command');
+      await settle(node);
+      device.close();
+      await settle(node);
+      await eventually(async () => (await missed(node, 'eva')).length === left.length, 'the missed commands');
+      assert.deepEqual(await missed(node, 'eva'), left);
+    }
+  });
+
   test('exists from the start with other rules, and can end there too', async () => {
     const chat = await newGroup(usual, 'orders', 'bob');
     const change = (name) => usual.must(`/message/cmd/${name}`, { ...chat, uid: 'bob' });
