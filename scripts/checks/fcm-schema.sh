@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-version=2.204.1
-sha256=26012074fbe9191b93f910d57083be17dfa9ba9a7da6382466058a3e175873a1
+version=2.205.0
+sha256=3cad740c3a553f45feee33fdc10e1edc7d9e91f75ad4f9a617311636224cedbb
 schema=$PWD/build/fcm-schema/$version.json
 
 if [ ! -s "$schema" ]; then
