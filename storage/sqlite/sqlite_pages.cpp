@@ -55,10 +55,15 @@ page_watch* watch_of(sqlite3_pcache* cache) {
   return res != nullptr && res->cache == cache ? res : nullptr;
 }
 
+/// If a full cache gives no page, SQLite writes changed pages before the
+/// commit, and so before they are cleared. So a watched cache grows instead.
 sqlite3_pcache_page* fetch_page(sqlite3_pcache* cache, unsigned key,
                                 int create) noexcept {
-  auto* res = builtin_cache.xFetch(cache, key, create);
-  if (auto* watch = watch_of(cache); watch != nullptr && res != nullptr)
+  constexpr int create_also_if_full = 2;
+  auto* watch = watch_of(cache);
+  auto* res = builtin_cache.xFetch(
+    cache, key, watch != nullptr && create != 0 ? create_also_if_full : create);
+  if (watch != nullptr && res != nullptr)
     watch->pinned.insert_or_assign(res, key);
   return res;
 }

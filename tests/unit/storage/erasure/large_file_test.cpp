@@ -28,8 +28,10 @@ protected:
     std::fstream{path}.seekp(28).write("\0\0\0\0", 4);
   }
 
+  /// The cache is far smaller than the change of the test.
   connection open() const {
-    auto res = *connection::open({.path = path, .create = true});
+    auto res
+      = *connection::open({.path = path, .create = true, .cache_kib = 64});
     EXPECT_TRUE(res.run("PRAGMA synchronous=OFF;PRAGMA journal_mode=MEMORY"));
     return res;
   }
