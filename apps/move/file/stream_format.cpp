@@ -43,7 +43,7 @@ public:
           in_quotes(res.id), uid_rule_text));
     res.is_deleted = x_.time("deleted_at") != 0;
     const auto is_deactivated = x_.time("deactivated_at") != 0;
-    res.is_banned = x_.flag("banned") || res.is_deleted || is_deactivated;
+    res.is_banned = read_ban() || res.is_deleted || is_deactivated;
     if (!res.is_deleted)
       read_profile(res);
     read_privacy(res);
@@ -97,7 +97,7 @@ public:
     res.is_admin = x_.flag("is_moderator") || is_moderator;
     if (!is_moderator && !is_one_of(role, {"", "channel_member", "member"}))
       tally_.leave_out("custom roles of members");
-    res.is_banned = x_.flag("banned");
+    res.is_banned = read_ban();
     res.read_at = x_.time("last_read");
     res.cleared_at = x_.time("hide_messages_before");
     res.is_muted = x_.flag("notifications_muted");
@@ -194,6 +194,18 @@ private:
     settings.count_unread_fields();
     for (const auto& channel : x_.ids("channel_mutes"))
       stage_.add(stage_key(stage_kind::mute, {to.id, channel}), "1");
+  }
+
+  /// Stream ends a ban by itself at `ban_expires`, which can be after the
+  /// export and before the import.
+  bool read_ban() {
+    const auto expiry = x_.time("ban_expires", UINT64_MAX);
+    const auto is_banned = x_.flag("banned");
+    if (!is_banned || expiry == 0)
+      return is_banned;
+    tally_.leave_out(expiry > now_ ? "expiry times of bans"
+                                   : "bans that have expired");
+    return expiry > now_;
   }
 
   /// Stream's schema and its manual spell the two times differently.

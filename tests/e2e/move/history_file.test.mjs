@@ -92,6 +92,16 @@ test('an accepted invitation and a pin that has not expired are not lost', async
   assert.match(output, /Left out\n +1 {2}expiry times of pins\n +1 {2}members who have not accepted.*\n +1 {2}pins that have expired/);
 });
 
+test('a ban that has expired is not imported', async () => {
+  const bans = { freed: { banned: true, ban_expires: at(3) }, held: { banned: true, ban_expires: '9999-12-31T23:59:59Z' } };
+  const output = await run(0, [user('ann'), channel('bans'), ...Object.entries(bans).flatMap(([id, x]) => [user(id, x), member('bans', id, x)])]);
+  const { channels } = await node.must('/import/state',
+    { channels: [group('bans'), ...['freed', 'held'].map((channel_id) => ({ channel_id, channel_type: 1 }))] });
+  assert.deepEqual([channels[0].denylist, channels[1].ban ?? 0, channels[2].ban], [['held'], 0, 1]);
+  for (const line of ['bans that have expired', 'expiry times of bans'])
+    assert.ok(output.includes(` 2  ${line}`), output);
+});
+
 test('each bad item is named with its line, and nothing is written', async () => {
   const good = [user('ann'), channel('never'), message('never', 'm', 1)];
   const wrong = [
