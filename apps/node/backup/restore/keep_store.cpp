@@ -10,6 +10,7 @@
 #include "storage/backup/restore/restore_report.hpp"
 #include "storage/backup/restore/sources/source_comparison.hpp"
 #include "storage/offline/store_ranking.hpp"
+#include "storage/start/data_folder.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -79,7 +80,9 @@ std::string changes_undone_by_store(const configs::options& chosen,
   if (!catalog)
     return failure(catalog.error().text);
   const auto& data_dir = chosen.node.data_dir;
-  const auto work_dir = data_dir + "/newer-history";
+  // After an interruption, a start removes this folder. No erasure reaches it.
+  const auto work_dir
+    = storage::data_folder::unlocked(data_dir).restore_work_path();
   std::error_code ignored;
   std::filesystem::remove_all(work_dir, ignored); // Of an interrupted run.
   const auto res = fetch_and_list(*catalog, newer.span, data_dir, work_dir);
