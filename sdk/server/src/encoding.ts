@@ -7,6 +7,10 @@ export const utf8 = (text: string) => new TextEncoder().encode(text);
 
 export const textIn = (bytes: Uint8Array) => new TextDecoder().decode(bytes);
 
+/** Keeps a byte order mark at the start, which the offsets of a stream count. */
+export const streamTextIn = (bytes: Uint8Array) =>
+  new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+
 export function toBase64(bytes: Uint8Array): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += 8192)
@@ -14,8 +18,9 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(binary);
 }
 
-export const textInBase64 = (base64 = '') =>
-  textIn(Uint8Array.from(atob(base64), (x) => x.charCodeAt(0)));
+export const fromBase64 = (base64 = '') => Uint8Array.from(atob(base64), (x) => x.charCodeAt(0));
+
+export const textInBase64 = (base64?: string) => textIn(fromBase64(base64));
 
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 

@@ -1,7 +1,14 @@
 import { checkKeys, optionalCount, optionalFlag } from './arguments.js';
 import { type Channel, type Chat, groupType, personType, readerOf } from './channels.js';
 import { systemUid, type Target } from './channels.js';
-import { isObject, type Json, objectIn, textInBase64 } from './encoding.js';
+import {
+  fromBase64,
+  isObject,
+  type Json,
+  objectIn,
+  streamTextIn,
+  textInBase64,
+} from './encoding.js';
 import { type PollRow, type PollTotals, totalsOf } from './polls.js';
 import { type Step, stepsOf, type StreamRow } from './steps.js';
 import type { Nodes } from './transport.js';
@@ -82,7 +89,7 @@ const emptySnapshot = '{"kind":"text","text":""}';
 
 export function messageOf(row: MessageRow): Message {
   const payload = objectIn(textInBase64(row.payload));
-  const streamed = textInBase64(row.stream_data);
+  const streamed = streamTextIn(fromBase64(row.stream_data));
   const content = typeof payload?.content === 'string' ? payload.content : '';
   const text = streamed === emptySnapshot ? '' : streamed || content;
   const streams = row.event_meta?.events ?? [];

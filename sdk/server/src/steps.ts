@@ -1,6 +1,6 @@
 // The steps of an answer, such as the calls of tools. Each is a further stream of its message.
 import { checked, checkKeys } from './arguments.js';
-import { isObject, textIn, utf8 } from './encoding.js';
+import { isObject, streamTextIn, utf8 } from './encoding.js';
 
 export type StepState = 'running' | 'done' | 'failed' | 'cancelled';
 
@@ -47,7 +47,8 @@ export function stepsOf(rows: StreamRow[], text: string): Step[] {
       key: key.slice(stepPrefix.length),
       title: typeof snapshot.title === 'string' ? snapshot.title : '',
       state: stateOf(status, snapshot.state),
-      position: offset && Math.min(textIn(utf8(text).subarray(0, offset)).length, text.length),
+      position:
+        offset && Math.min(streamTextIn(utf8(text).subarray(0, offset)).length, text.length),
     };
   });
 }

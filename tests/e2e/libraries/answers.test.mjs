@@ -160,6 +160,18 @@ for (const library of libraries) describe(library.name, () => {
     assert.deepEqual((await newest()).steps.map((x) => [x.key, x.position]), [['z', 0], ['a', 4]]);
   });
 
+  it('resumes a text that begins with a byte order mark', async (t) => {
+    const { chat, begin, newest } = await setUp(t);
+    const stream = await begin();
+    await stream.write('\ufeffab');
+    await stream.step('a', { title: 'A' });
+    const resumed = await chat.resumeStream(await newest());
+    await resumed.write('cd');
+    await resumed.close();
+    const { text, steps } = await newest();
+    assert.deepEqual([text, steps[0].position], ['\ufeffabcd', 3]);
+  });
+
   it('finds a stop before the first word, which cancels the running step', async (t) => {
     const { begin, newest, stop } = await setUp(t);
     const stream = await begin({ stoppableBy: ['ann'] });
