@@ -2,10 +2,13 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 
+import { cardOf } from '../build/cards.js';
 import { buttonsIn } from '../build/cards/buttons.js';
 import { pressOf } from '../build/cards/presses.js';
 import { isCard, isLine } from '../build/logic/messages.js';
 import { chatState, message, row } from './chats.mjs';
+import { person } from './fake_node.mjs';
+import { FakeThreads } from './fake_threads.mjs';
 
 const button = (id, label = 'Yes') => ({ label, id });
 
@@ -41,10 +44,14 @@ it('names the version of the card, so a press after an edit is no duplicate', ()
 it('knows which presses count, in whatever order rows and presses arrive', () => {
   const { state } = chatState();
   const card = { type: 1200, buttons: [button('a')] };
-  const read = (version, more, inOrder) => state.read(row(1, card, { version: `${version}`, ...more }), inOrder);
+  const read = (version, more, inOrder = true) => {
+    if (inOrder)
+      state.replies.ask();
+    return state.read(row(1, card, { version: `${version}`, ...more }), inOrder);
+  };
   const arrive = (seq, card_version) => state.replies.arrive(
     message(seq, { choice: 'a', card_version, reply: { message_id: '701', message_seq: 1 } }, { from_uid: 'me' }), true);
-  const view = ({ choices, changed, stale } = state.replies.notes.get(1)) => [choices.map((x) => x.message_seq), !!changed, !!stale];
+  const view = ({ choices, changed } = state.replies.notes.get(1)) => [choices.map((x) => x.message_seq), !!changed, state.replies.isStale(1)];
   const counted = (message_seq) => ({ own_choices: [{ id: 'a', message_seq }] });
   state.window.replace([read(0)], false, 1);
   arrive(2, 0);
@@ -62,6 +69,28 @@ it('knows which presses count, in whatever order rows and presses arrive', () =>
   assert.deepEqual(view(), [[4], true, false]);
   read(2, counted(4), false);
   assert.deepEqual(view(), [[4], false, false]);
+});
+
+it('reads a card again if a rejected press overtakes an older row of it', async (t) => {
+  const node = new FakeThreads(t);
+  const card = row(1, { type: 1200, buttons: [button('a')] }, { version: '1' });
+  node.all.push(card);
+  node.routes['/features'] = () => ({ cards: true });
+  const chat = await node.start();
+  await chat.open(person('ann'));
+  node.extras.push({ message_seq: 1 });
+  node.delayMs = () => 500;
+  node.takeReads();
+  chat.refresh();
+  while (!node.takeReads().includes('/messages'))
+    await node.pass(50);
+  await node.pass(700); // The node has read the card, and its response is under way.
+  const press = row(2, { choice: 'a', card_version: 0, reply: { message_id: '701', message_seq: 1 } },
+    { from_uid: 'me', press_state: 'rejected', thread_root_seq: 1 });
+  node.all = [{ ...card, card_changed: 1 }, press];
+  node.push(2, { messageId: '702', fromUid: 'me', payload: press.payload, pressVerdict: 'card_changed' });
+  await node.pass(5000);
+  assert.equal(cardOf(chat, chat.message(person('ann'), 1)).changed, true);
 });
 
 it('names the time of the edit that the user saw', () => {

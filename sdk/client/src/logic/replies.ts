@@ -42,8 +42,10 @@ export interface Note {
   press?: Judged & { card: number; version: number };
   /** Is false until the node confirms that the back end has written `stoppable_by`. */
   stoppable?: boolean;
-  /** The message must be read again. */
+  /** The message must be read again, and a response that is under way can be too old. */
   stale?: boolean;
+  /** It was stale before the last call began, so its next row is new enough. */
+  asked?: boolean;
 }
 
 /** An edit or a recall can have removed the quote, but changes no thread. */
@@ -75,6 +77,17 @@ export class Replies {
     return replyCount ? { ...message, replyCount } : message;
   }
 
+  /** Call it before a call whose rows are read in order. */
+  ask(): void {
+    for (const x of this.notes.values())
+      if (x.stale) Object.assign(x, { stale: false, asked: true });
+  }
+
+  isStale(seq: number): boolean {
+    const { stale, asked } = this.notes.get(seq) ?? {};
+    return !!(stale || asked);
+  }
+
   /** Takes a row. Unless it is read `inOrder` with the recalls, its count can be outdated. */
   report(row: MessageRow, message: ChatMessage, inOrder: boolean): void {
     const { seq } = message;
@@ -93,7 +106,7 @@ export class Replies {
     if (inOrder) {
       const through = Math.max(note.through ?? 0, row.last_reply_seq ?? 0);
       const later = note.later?.filter((x) => x > through);
-      Object.assign(note, { count, through, later, stale: false });
+      Object.assign(note, { count, through, later, asked: false });
     }
     if (hasButtons(message)) this.reportPresses(row, message);
   }
@@ -163,8 +176,8 @@ export class Replies {
     const matters = (parent: number) =>
       this.loaded(parent) || spans.some((x) => x.root < parent && parent <= x.end);
     const wanted = new Set<number>();
-    for (const [seq, { stale, parent, stoppable, press }] of this.notes) {
-      const isDue = stale || (press && this.mayHaveEnded(press));
+    for (const [seq, { parent, stoppable, press }] of this.notes) {
+      const isDue = this.isStale(seq) || (press && this.mayHaveEnded(press));
       if (isDue && (stoppable === false || this.loaded(seq))) wanted.add(seq);
       // If the root of the parent is unknown too, it decides for all replies to that parent.
       if (parent && matters(parent.seq))
@@ -196,8 +209,8 @@ export class Replies {
   private follow(seq: number, { parent }: Note): void {
     if (!parent || parent.seq <= this.hiddenTo) return;
     const message = this.loaded(parent.seq);
-    const { root, stale, id = message?.id } = this.notes.get(parent.seq) ?? {};
-    if (root && stale) return;
+    const { root, id = message?.id } = this.notes.get(parent.seq) ?? {};
+    if (root && this.isStale(parent.seq)) return;
     if (id === parent.id && (root !== undefined || (message && !mayBeReply(message))))
       this.link(seq, root || parent.seq);
   }

@@ -196,7 +196,7 @@ export class ChatLoader {
 
   /** Runs `work` after all calls of this chat that have begun. */
   inOrder<Result>(work: () => Result | Promise<Result>): Promise<Result> {
-    const result = this.queue.then(work);
+    const result = this.queue.then(() => this.state.replies.ask()).then(work);
     this.queue = result.catch(() => undefined);
     return result;
   }
@@ -327,6 +327,7 @@ export class ChatLoader {
     const seqs = this.staleReplies();
     if (seqs.length === 0) return;
     const { state } = this;
+    state.replies.ask();
     const found = (await this.rowsOf(seqs)).map((x) => state.convert(x));
     for (const seq of seqs) {
       const [known, message] = [state.loaded(seq), found.find((x) => x.seq === seq)];

@@ -42,7 +42,7 @@ export class ThreadPages {
     const root = state.loaded(this.root);
     const replies = state.replies.of(this.root).flatMap((x) => state.loaded(x) ?? []);
     const note = state.replies.notes.get(this.root);
-    if (!root || note?.parent || note?.stale) return;
+    if (!root || note?.parent || state.replies.isStale(this.root)) return;
     if (replies.length !== (state.replies.complete(root).replyCount ?? 0)) return;
     [root, ...replies].forEach((x) => x.shortened || state.singles.keep(x));
     this.loaded = true;
