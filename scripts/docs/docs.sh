@@ -14,6 +14,7 @@ node scripts/docs/dialects-table.mjs
 node scripts/docs/alert-texts.mjs
 node scripts/docs/cause-texts.mjs
 node scripts/docs/late-writes.mjs
+node scripts/docs/llms-index.mjs
 node scripts/docs/shell-reference.mjs
 JINDOU_WRITE_DOCS=1 build/tests/test_messages --gtest_filter='rights_page_test.*' --gtest_brief=1
 scripts/build/npm-install.sh sdk
