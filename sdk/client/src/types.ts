@@ -91,8 +91,8 @@ export interface Chat
   readonly uid: string;
   readonly status: Status;
   /**
-   * Is set when the node has ended the session, until a login succeeds. Hide the chats meanwhile,
-   * and take no text. An outage and an expired token do not set it.
+   * Is set when the node has ended the session, until a login succeeds. Meanwhile, hide the chats
+   * and disable the text field. An outage and an expired token do not set it.
    */
   readonly sessionEnd?: SessionEnd;
   /** Is true while HTTP works but the WebSocket does not. It is always false with `socketUrl`. */

@@ -124,8 +124,8 @@ async function fillTheDisk() {
 
 async function corruptAMessage() {
   await follow('backup-and-restore: Back up an installed node');
-  await follow('backup-and-restore: Check a store');
-  await follow('backup-and-restore: Export messages');
+  await follow('troubleshooting: Check a store');
+  await follow('troubleshooting: Export messages');
   assert.equal(await run('wc -l <all.jsonl; wc -l <g1.jsonl'),
     `${ledger.size}\n${ledger.messages.g1.length}\n`);
   await follow('troubleshooting: Read the store with other programs');
