@@ -1,5 +1,5 @@
 // The native half of react-native-webview, on a page of Chromium. The library's own JavaScript runs
-// above it. It follows RNCWebView.java, RNCWebViewClient.java and RNCWebViewImpl.m of version 13.16.
+// above it. It follows RNCWebView.java, RNCWebViewClient.java and RNCWebViewImpl.m of version 17.2.
 import { ChatTab } from '../support/chat_page.mjs';
 import { within } from '../support/deadline.mjs';
 import { eventually } from '../support/eventually.mjs';

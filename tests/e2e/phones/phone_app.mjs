@@ -115,14 +115,12 @@ export class PhoneApp {
         TurboModuleRegistry: { getEnforcing: () => ({
           shouldStartLoadWithLockIdentifier: (allowed, lock) => { this.decisions[lock - 1] = allowed; },
         }) },
+        codegenNativeCommands: () => ({ injectJavaScript: (view, script) => view.injectJavaScript(script) }),
+        codegenNativeComponent: () => NativeView,
         registerCallableModule: (_, module) => { this.messaging = module; },
         useColorScheme: () => 'light',
       },
-      'react-native/Libraries/BatchedBridge/BatchedBridge': {},
       'react-native/Libraries/vendor/emitter/EventEmitter': Events,
-      'react-native/Libraries/Utilities/codegenNativeComponent': () => NativeView,
-      'react-native/Libraries/Utilities/codegenNativeCommands': () =>
-        ({ injectJavaScript: (view, script) => view.injectJavaScript(script) }),
     };
   }
 }
