@@ -1,5 +1,14 @@
 // The tests of release 0.11.0 that fail with this build. tests/README.md describes the fields.
+const newFields = ['barred_by_back_end', 'deleted', 'device_id', 'expires_at_ms', 'from_hidden', 'ready', 'send_ban',
+  'session_id', 'silenced_by_back_end', 'skipped_uids', 'text_offset'];
+const closed = '"additionalProperties":false';
+const withNewFields = `JSON.parse(JSON.stringify(description).replaceAll('${closed}',
+  '${closed},"patternProperties":{"^(${newFields.join('|')})$":{}}'))`;
+
 export const everywhere = [{
+  reason: 'The tests compare responses with closed schemas, which lack the new fields.',
+  replace: [['validatorOf(description)', `validatorOf(${withNewFields})`, 'tests/e2e/support/api.mjs']],
+}, {
   // Each test of the file has this list.
   reason: 'The tests pin the services of their release.',
   replace: [['Object.keys(cases).sort()', "[...Object.keys(cases), 'backup-comparison'].sort()",
