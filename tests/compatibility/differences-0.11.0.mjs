@@ -22,6 +22,11 @@ export const everywhere = [{
   reason: 'The node replaces a lost backup at once.',
   replace: [["await metric(node, 'jindou_backup_age_seconds', (x) => x === -1);", '', 'tests/e2e/storage/upkeep.test.mjs']],
 }, {
+  // The test can be quicker than the field, so an entry of the list could be stale.
+  reason: 'After a reload, the field shows the wait of slow mode.',
+  replace: [["  await say(ben, 'Third');\n  await ben.shows('.failure', 'too fast');\n", '', 'tests/e2e/clients/element_live.test.mjs'],
+    ["ben.click('Try again')", "say(ben, 'Third')", 'tests/e2e/clients/element_live.test.mjs']],
+}, {
   // As an entry of the list, the test would first wait a minute.
   reason: 'A script compares the whole response of /readyz, which also has the field ready.',
   replace: [[`'{"status":"ready"}' ]]`, `*'"status":"ready"'* ]]`, 'scripts/cluster.sh']],
@@ -112,12 +117,6 @@ const liveChats = [{
   test: 'the list follows the newest message, pauses, and lets a viewer report and block',
   reason: 'A silence reaches the field of a live chat at once.',
   replace: [["  await say(tab, 'Hello');\n", '']],
-}, {
-  file: 'clients/element_live.test.mjs',
-  test: 'an administrator sets slow mode in an ordinary group, and the field of a member shows the wait',
-  reason: 'After a reload, the field shows the wait of slow mode.',
-  replace: [["  await say(ben, 'Third');\n  await ben.shows('.failure', 'too fast');\n", ''],
-    ["ben.click('Try again')", "say(ben, 'Third')"]],
 }, {
   file: 'clients/element_frame.test.mjs',
   test: 'the first load is below 142 kB, and Markdown and emojis load when they are needed',
