@@ -15,7 +15,7 @@ import { createSecureServer } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import ece from 'http_ece';
+import { decrypt } from 'http_ece';
 
 import { eventually } from './eventually.mjs';
 
@@ -238,7 +238,7 @@ function browserDevice(token, fields) {
   const [privateKey, authSecret] = [createECDH('prime256v1'), randomBytes(16).toString('base64url')];
   const p256dh = privateKey.generateKeys().toString('base64url');
   return new Device({ provider: 'webpush', token, p256dh, auth: authSecret, ...fields }, ({ bytes }) => {
-    const text = ece.decrypt(bytes, { version: 'aes128gcm', privateKey, authSecret });
+    const text = decrypt(bytes, { version: 'aes128gcm', privateKey, authSecret });
     const json = JSON.parse(text);
     return { ...json.notification, json, text };
   });
