@@ -1,6 +1,7 @@
 #include "storage/sqlite/sqlite.hpp"
 
 #include "messages/text/hex.hpp"
+#include "storage/schema/page_size.hpp"
 #include "storage/sqlite/sqlite_cached_reads.hpp"
 #include "storage/sqlite/sqlite_inner.hpp"
 #include "storage/sqlite/sqlite_pages.hpp"
@@ -344,7 +345,10 @@ result<page_copy> page_copy::begin(connection& from, const std::string& path) {
   if (!to)
     return to.error();
   // Nobody needs half a copy: no journal, and whoever ordered it synchronises.
-  if (auto done = to->run("PRAGMA journal_mode=OFF;PRAGMA synchronous=OFF");
+  // SQLite's default limit of pages is a quarter of what a store can have.
+  if (auto done = to->run("PRAGMA journal_mode=OFF;PRAGMA synchronous=OFF;"
+                          "PRAGMA max_page_count="
+                          + std::to_string(store_pages_max));
       !done)
     return done.error();
   page_copy res;
