@@ -217,7 +217,8 @@ result<void> make_copy_folder(const std::string& dir) {
   if (code)
     return system_error(code.value(), "look into " + dir);
   if (!empty)
-    return error{fault::foreign, 0, 0, dir + " is not empty"};
+    return error{fault::foreign, 0, 0,
+                 dir + " is not empty. Name a new or an empty folder"};
   return {};
 }
 
