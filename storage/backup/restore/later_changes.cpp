@@ -30,6 +30,12 @@ void later_changes::add(byte_span rec, std::uint64_t time_ms) {
     return;
   if (const auto* x = std::get_if<command::messages_delete>(&*decoded))
     deletions_ += x->messages.size();
+  // An erasure clears the flags of its user, but that lifts no ban or mute.
+  // They stay under a hash.
+  if (const auto* x = std::get_if<command::channel_put>(&*decoded);
+      x != nullptr && x->flags == 0
+      && has_user(change_kind::user_erased, x->channel))
+    return;
   for (const auto& x : right_changes_of(*decoded)) {
     // A ban also ends the links that its user has made, and they stay ended.
     if (x.kind == change_kind::banned && !x.revokes

@@ -131,6 +131,17 @@ TEST_F(later_changes_test, the_steps_of_an_erasure_hide_no_other_change) {
   EXPECT_EQ(texts(), wanted);
 }
 
+TEST_F(later_changes_test, lists_the_ban_that_an_erasure_keeps) {
+  namespace bits = command::channel_flags;
+  add(command::flag_put{ann, bits::ban, true});
+  add(command::flag_put{ann, bits::send_ban, true});
+  add(start_of_erasure("ann", 5, {.keeps_removals = true}).front());
+  add(command::channel_put{ann, 0});
+  const std::vector<std::string> wanted{"banned user ann", "muted user ann",
+                                        "erased user ann"};
+  EXPECT_EQ(texts(), wanted);
+}
+
 TEST_F(later_changes_test, lists_the_steps_of_an_entry) {
   const std::vector<command::any> steps{command::group_freeze{team, true}};
   add(*command::with_steps({team}, steps));
