@@ -69,20 +69,25 @@ bool later_changes::is_step_of_erasure(const right_change& x) const {
 void later_changes::note(const right_change& x, std::uint64_t time_ms) {
   auto& all = times_[std::to_underlying(x.kind)];
   const std::pair key{x.subject, x.detail};
-  if (!x.revokes)
-    all.erase(key);
-  else if (all.size() < listed_per_kind_max)
-    all.try_emplace(key, time_ms);
-  else if (!all.contains(key))
+  if (const auto old = all.find(key); old != all.end()) {
+    auto& by_back_end = old->second.by_back_end;
+    if (x.revokes)
+      by_back_end = by_back_end || !x.by_user;
+    else if (!x.by_user || !by_back_end)
+      all.erase(old);
+  } else if (x.revokes && all.size() < listed_per_kind_max) {
+    all.emplace(key, noted_change{time_ms, !x.by_user});
+  } else if (x.revokes) {
     ++unlisted_;
+  }
 }
 
 std::vector<later_change> later_changes::listed() const {
   std::vector<later_change> res;
   for (std::size_t kind = 0; kind < change_kinds; ++kind)
-    for (const auto& [key, time_ms] : times_[kind])
+    for (const auto& [key, one] : times_[kind])
       res.push_back(
-        {static_cast<change_kind>(kind), key.first, time_ms, key.second});
+        {static_cast<change_kind>(kind), key.first, one.time_ms, key.second});
   std::ranges::stable_sort(res, {}, [](const later_change& x) {
     return std::pair{is_routine(x.kind), x.time_ms};
   });

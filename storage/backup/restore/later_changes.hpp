@@ -52,13 +52,19 @@ public:
   }
 
 private:
+  struct noted_change {
+    std::uint64_t time_ms = 0;
+    /// The replicas then reject a user who tries to lift it.
+    bool by_back_end = false;
+  };
+
   bool has_user(change_kind kind, const channel_key& x) const;
   /// The line of an erasure stands for all its steps.
   bool is_step_of_erasure(const right_change& x) const;
   void note(const right_change& x, std::uint64_t time_ms);
 
   /// For each kind, the times by subject and detail.
-  std::array<std::map<std::pair<channel_key, std::string>, std::uint64_t>,
+  std::array<std::map<std::pair<channel_key, std::string>, noted_change>,
              change_kinds>
     times_;
   std::uint64_t unlisted_ = 0;

@@ -233,11 +233,11 @@ public:
   }
 
   void on(const command::group_silence& x) {
-    note(silenced, x.channel, x.uid, x.silenced);
+    note(silenced, x.channel, x.uid, x.silenced, !x.by.empty());
   }
 
   void on(const command::bar_put& x) {
-    note(barred, x.channel, x.uid, x.barred);
+    note(barred, x.channel, x.uid, x.barred, !x.by.empty());
   }
 
   void on(const command::join_request_end& x) {
@@ -261,9 +261,10 @@ private:
 
   /// A command channel only follows its channel.
   void note(change_kind kind, const channel_key& subject,
-            std::string_view detail = {}, bool revokes = true) {
+            std::string_view detail = {}, bool revokes = true,
+            bool by_user = false) {
     if (!is_command_channel(subject.id))
-      all.push_back({kind, subject, std::string{detail}, revokes});
+      all.push_back({kind, subject, std::string{detail}, revokes, by_user});
   }
 
   void note_each(change_kind kind, const channel_key& subject,

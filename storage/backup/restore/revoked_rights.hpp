@@ -62,6 +62,8 @@ struct right_change {
   std::string detail = {};
   /// False if the command gives the right back.
   bool revokes = true;
+  /// True if a user sets or lifts a bar or a silence.
+  bool by_user = false;
 };
 
 /// Shape: a `group_put` has only the changes of its steps.

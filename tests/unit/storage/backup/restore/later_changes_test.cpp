@@ -163,6 +163,20 @@ TEST_F(later_changes_test, forgets_a_ban_that_was_lifted) {
   EXPECT_EQ(all.listed(), wanted);
 }
 
+TEST_F(later_changes_test, no_user_lifts_a_sanction_of_the_back_end) {
+  using namespace command;
+  for (const auto& x : std::vector<any>{
+         bar_put{team, "", "max", true}, bar_put{team, "ann", "max", false},
+         group_silence{team, "ann", "eve", true},
+         group_silence{team, "", "eve", true},
+         group_silence{team, "ann", "eve", false},
+         bar_put{team, "ann", "ben", true}, bar_put{team, "ann", "ben", false}})
+    add(x);
+  const std::vector<std::string> wanted{"barred user max from channel 2/team",
+                                        "silenced user eve in channel 2/team"};
+  EXPECT_EQ(texts(), wanted);
+}
+
 TEST_F(later_changes_test, a_flood_of_one_kind_hides_no_other) {
   constexpr auto most = later_changes::listed_per_kind_max;
   for (std::size_t i = 0; i < most + 5; ++i)
