@@ -38,6 +38,29 @@ result<bool> is_of_expired(state& in, const revision_key& key) {
   return x && (x->body.flags & command::append_flags::expired) != 0;
 }
 
+/// Adds at least `range.limit` tombstones, if the range has so many. Those of
+/// expired messages are not shown, so they must not use up that limit.
+result<void> add_shown_tombstones(state& in, revision_range range,
+                                  std::vector<message_seq>& to) {
+  const auto wanted = to.size() + range.limit;
+  while (to.size() < wanted && range.first <= range.last) {
+    TRY(all, in.rows().revisions(range));
+    for (const auto& key : all) {
+      TRY(has_expired, is_of_expired(in, key));
+      if (!has_expired)
+        to.push_back(key.seq);
+    }
+    if (all.size() < range.limit)
+      break;
+    if (range.descending)
+      range.last = all.back().seq - 1;
+    else
+      range.first = all.back().seq + 1;
+    range.limit = revision_page_rows_max;
+  }
+  return {};
+}
+
 /// Returns the size of the message, or 0 if it is left out.
 result<std::size_t> add_change(state& in, const revision_key& key,
                                revision_page& to) {
@@ -132,12 +155,7 @@ result<void> add_tombstones(state& in, const channel& of,
     range.first = std::max(range.first, seqs.front());
   else if (!seqs.empty() && seqs.size() == size)
     range.last = seqs.back();
-  TRY(all, in.rows().revisions(range));
-  for (const auto& key : all) {
-    TRY(has_expired, is_of_expired(in, key));
-    if (!has_expired)
-      seqs.push_back(key.seq);
-  }
+  TRY(add_shown_tombstones(in, range, seqs));
   std::ranges::sort(seqs);
   if (auto extra = std::ssize(seqs) - static_cast<std::ptrdiff_t>(size);
       extra > 0 && newest)

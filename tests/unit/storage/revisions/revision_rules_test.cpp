@@ -128,6 +128,18 @@ TEST_F(revision_rules_test, shows_no_tombstone_of_an_expired_message) {
   EXPECT_TRUE(files_hold("<a3>"));
 }
 
+TEST_F(revision_rules_test, an_expired_message_displaces_no_tombstone) {
+  auto x = deletion({2, 5});
+  x.by = command::change_author{command::changer::expiry};
+  run(x);
+  run(deletion({3, 4}));
+  history_range one{a, 2, 5, 1, history_range::order::oldest};
+  one.with_deleted = true;
+  EXPECT_EQ(page(one), "3v1x ");
+  one.which = history_range::order::newest;
+  EXPECT_EQ(page(one), "4v1x ");
+}
+
 TEST_F(revision_rules_test, takes_the_sender_out_of_a_tombstone_silently) {
   auto x = deletion({2});
   x.messages[0].from_uid = "<ann>";
