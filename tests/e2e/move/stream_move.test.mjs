@@ -86,6 +86,13 @@ test('a second import applies what has changed in the file', async () => {
   assert.doesNotMatch(readFileSync(join(folder, readdirSync(folder)[0]), 'latin1'), /staff|Benjamin|text of/);
 });
 
+test('a file without messages adds read positions to an earlier import', async () => {
+  const chat = (more) => [user('ann'), user('oli'), channel('added'), member('added', 'ann'), member('added', 'oli', more)];
+  await run(0, [...chat(), ...[1, 2, 3].map((i) => message('added', `added-${i}`, i))]);
+  await run(0, chat({ last_read: at(2) }));
+  assert.deepEqual((await node.must('/conversation/sync', { uid: 'oli', msg_count: 1 })).map((x) => x.unread), [1]);
+});
+
 test('a second import undoes no later change on the node', async () => {
   const items = (word) => [user('ann'), user('eve', { name: `Eve ${word}`, banned: true }), ...users('fay', 'zoe'),
     ...['later', 'written', 'erased'].flatMap((id) => [channel(id), ...members(id, 'ann', 'fay', 'zoe'), message(id, `${id}-1`, 1, { text: word })]),

@@ -1,5 +1,6 @@
 #include "apps/move/file/merge/group_changes.hpp"
 #include "apps/move/file/merge/import_run.hpp"
+#include "apps/move/file/merge/reader_writer.hpp"
 
 #include <gtest/gtest.h>
 
@@ -22,6 +23,14 @@ TEST(import_merge_test, writes_only_what_the_file_alone_has_changed) {
   EXPECT_EQ(step_of({1, 10, 20}, 10, 20), merge_step::none);
   EXPECT_EQ(step_of(last, 10, std::nullopt), merge_step::pass_over);
   EXPECT_EQ(step_of(last, 11, std::nullopt), merge_step::write);
+}
+
+TEST(import_merge_test, a_position_can_name_a_message_that_the_file_lacks) {
+  const std::vector<message_place> on_node{{1'000, 1}, {2'000, 2}, {2'000, 3}};
+  std::vector<std::uint64_t> times;
+  for (const auto& x : joined_places({{2'500, 2}, {4'000, 4}}, on_node))
+    times.push_back(x.time);
+  EXPECT_EQ(times, (std::vector<std::uint64_t>{1'000, 2'500, 2'500, 4'000}));
 }
 
 TEST(import_merge_test, a_record_keeps_its_newest_facts_after_a_torn_write) {

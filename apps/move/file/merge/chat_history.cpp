@@ -25,6 +25,11 @@ std::string stored_key(const chat_plan& in, message_id id) {
   return stage_key(stage_kind::stored, {in.channel.source, std::to_string(id)});
 }
 
+bool needs_stored_messages(item_stage& stage, const chat_plan& x) {
+  return x.messages != 0 || x.channel.truncated_at != 0
+         || std::ranges::any_of(members_of(stage, x.channel).all, has_position);
+}
+
 } // namespace
 
 std::string_view row_of_message(const staged_message& x) {
@@ -66,8 +71,7 @@ std::string imported_reaction_json(const staged_reaction& x) {
 chat_history::chat_history(import_run& run, const chat_plan& chat)
     : run_(run), chat_(chat) {
   read_pins();
-  if (chat.stored == 0
-      || (chat.messages == 0 && chat.channel.truncated_at == 0))
+  if (chat.stored == 0 || !needs_stored_messages(run.stage, chat))
     return;
   for (message_seq seq = 1; seq <= chat.stored && !run.log.stopped();
        seq += messages_per_page)
@@ -114,6 +118,8 @@ void chat_history::read_page(message_seq first) {
     if (x.seq == chat_.stored)
       last_id_ = id;
     newest_timestamp_ = std::max(newest_timestamp_, x.timestamp);
+    if (!x.is_deleted && run_.record.find(key_of(id)))
+      earlier_places_.push_back({x.timestamp * 1'000, x.seq});
     unlisted_ += is_in_period(id, x) ? 1 : 0;
     run_.stage.add(stored_key(chat_, id), packed(x));
   }

@@ -2,6 +2,7 @@
 
 #include "apps/move/file/merge/import_run.hpp"
 #include "apps/move/file/merge/messages/message_form.hpp"
+#include "apps/move/file/merge/reader_writer.hpp"
 
 #include <set>
 
@@ -25,6 +26,12 @@ public:
   /// Units: s since 1970.
   std::uint64_t newest_timestamp() const {
     return newest_timestamp_;
+  }
+
+  /// The messages of the earlier runs. A read position can name one that this
+  /// file lacks.
+  std::span<const message_place> earlier_places() const {
+    return earlier_places_;
   }
 
   /// Counts the imported messages in the file's period that the file has not
@@ -82,6 +89,7 @@ private:
   bool takes_messages_ = true;
   std::uint64_t newest_timestamp_ = 0;
   std::uint64_t unlisted_ = 0;
+  std::vector<message_place> earlier_places_;
   /// The offsets of the messages that keep their pins.
   std::set<std::uint64_t> newest_pins_;
 };

@@ -24,10 +24,6 @@ std::vector<staged_member> readers_of(import_run& run, const chat_plan& x) {
   return res;
 }
 
-bool has_position(const staged_member& x) {
-  return x.read_at != 0 || x.cleared_at != 0;
-}
-
 /// Makes the requests to /import/conversations. That call overwrites, so the
 /// positions first rise to those of the node.
 class position_writer {
@@ -202,6 +198,19 @@ private:
 };
 
 } // namespace
+
+std::vector<message_place>
+joined_places(std::vector<message_place> in_file,
+              std::span<const message_place> on_node) {
+  auto res = std::move(in_file);
+  res.insert(res.end(), on_node.begin(), on_node.end());
+  std::ranges::stable_sort(res, {}, &message_place::seq);
+  const auto repeats = std::ranges::unique(res, {}, &message_place::seq);
+  res.erase(repeats.begin(), repeats.end());
+  for (std::size_t i = 1; i < res.size(); ++i)
+    res[i].time = std::max(res[i].time, res[i - 1].time);
+  return res;
+}
 
 void plan_readers(import_run& run, const chat_plan& chat,
                   std::span<const message_place> places) {

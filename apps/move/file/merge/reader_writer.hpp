@@ -8,11 +8,21 @@
 /// mute and the archive.
 namespace jindou::moving {
 
-/// A message of the file that the node has or gets.
+/// An imported message that the node has or gets.
 struct message_place {
   std::uint64_t time = 0;
   message_seq seq = 0;
 };
+
+inline bool has_position(const staged_member& x) {
+  return x.read_at != 0 || x.cleared_at != 0;
+}
+
+/// Returns the places of both lists, sorted by time. The node has only whole
+/// seconds, so the time of the file counts for a message that is in both.
+std::vector<message_place>
+joined_places(std::vector<message_place> in_file,
+              std::span<const message_place> on_node);
 
 /// Turns the times of the members of a chat into sequence numbers.
 /// Shape: `places` is sorted by time.

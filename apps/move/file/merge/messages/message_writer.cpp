@@ -52,7 +52,8 @@ public:
       run_.log.note_about("the file lacks imported messages of {}, which stay. "
                           "If Stream has deleted them, call /message/delete",
                           owner_of_chat(chat_).name);
-    plan_readers(run_, chat_, places_);
+    plan_readers(run_, chat_,
+                 joined_places(std::move(places_), history_.earlier_places()));
   }
 
 private:
