@@ -71,6 +71,36 @@ TEST(import_merge_test, files_come_only_over_https_from_the_listed_hosts) {
   EXPECT_FALSE(file_sources::parse("", "example.com"));
 }
 
+TEST(import_merge_test, a_user_who_came_back_after_an_erasure_stays_a_member) {
+  const auto folder = std::filesystem::temp_directory_path()
+                      / ("jindou-returned-" + std::to_string(getpid()));
+  {
+    const auto yes = hash_of_value(value_of_flag(true));
+    import_record first;
+    first.open(folder / "record");
+    first.put({fact_key({"source", "member", "zoe"}), yes, yes});
+  }
+  report log;
+  import_tally tally;
+  item_stage stage;
+  import_record record;
+  record.open(folder / "record");
+  import_ledger ledger{record, tally, log};
+  move_options options;
+  options.only_checks = true;
+  node_link node{options, ledger, log};
+  file_copier files{{}, node, ledger, tally, log};
+  import_run run{stage, tally, log, record, ledger, node, files, {}};
+  const chat_plan chat{{"source"}, {channel_type::group, "club"}};
+  const listed_members nobody{{}, true};
+  channel_on_node found;
+  found.lists = json::parse(R"({"exists":1,"subscribers":["zoe"]})");
+  EXPECT_EQ(changes_of_group(run, chat, nobody, found).size(), 1U);
+  stage.mark(stage_key(stage_kind::user, {"zoe"}), stage_mark::is_erased);
+  EXPECT_TRUE(changes_of_group(run, chat, nobody, found).empty());
+  std::filesystem::remove_all(folder);
+}
+
 TEST(import_merge_test, a_group_gets_no_more_silences_and_roles_than_it_takes) {
   report log;
   import_tally tally;

@@ -46,9 +46,12 @@ public:
   }
 
 private:
-  /// Returns the listed members, and `on_node` if the list is whole.
+  /// Returns the listed members, and `on_node` if the list is whole. An erased
+  /// user who is on the node has come back since, and the file says nothing
+  /// about that.
   uid_set users_beside(const uid_set& on_node) const {
     auto res = is_whole_ ? on_node : uid_set{};
+    std::erase_if(res, [this](const auto& uid) { return run_.is_erased(uid); });
     for (const auto& [uid, member] : listed_)
       res.insert(uid);
     return res;
