@@ -121,6 +121,16 @@ test('a second import undoes no later change on the node', async () => {
   assert.equal((await node.history('', 'later', 2))[0].reactions, undefined);
 });
 
+test('a new pin takes the room of a later one that the file has removed', async () => {
+  const ids = Array.from({ length: 21 }, (_, i) => `board-${i}`);
+  const items = (unpinned) => [user('ann'), channel('board'), member('board', 'ann'),
+    ...ids.map((id, i) => message('board', id, i + 1, i === unpinned ? {} : { pinned_at: at(30), pinned_by_id: 'ann' }))];
+  await run(0, items(0));
+  await run(0, items(20));
+  const { pins } = await node.must('/message/pins', group('board'));
+  assert.deepEqual(pins.map((x) => x.message.client_msg_no).sort(), ids.slice(0, 20).sort());
+});
+
 test('without a record, an import changes nothing that exists, and says so', async () => {
   const chat = (id, text, ...uids) => [channel(id, { name: text }), ...members(id, ...uids), message(id, `${id}-1`, 1, { text })];
   await run(0, [...users('ann', 'gus'), ...chat('same', 'old', 'ann'), ...chat('smaller', 'old', 'ann', 'gus')]);

@@ -76,6 +76,10 @@ public:
   /// The messages that have a pin on the node, with the changes so far.
   std::set<message_id> pinned;
 
+  /// The new pins of stored messages. They wait for the end of the chat,
+  /// because the pin that makes room can be that of a later message.
+  std::vector<std::pair<staged_message, write_effect>> waiting_pins;
+
 private:
   void read_page(message_seq first);
   void read_pins();

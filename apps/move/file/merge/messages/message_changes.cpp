@@ -38,6 +38,15 @@ public:
       run_.node.send(owner_.name, std::move(requests_));
   }
 
+  void write_pin(const write_effect& effect) {
+    wire::json_object row;
+    if (!history_.add_pin(row, x_))
+      return;
+    run_.node.wait(); // For the removals of pins, which make room.
+    import_again(row, {effect});
+    run_.node.send(owner_.name, std::move(requests_));
+  }
+
 private:
   void remove_further_parts() {
     // Only a message with a file has parts.
@@ -194,9 +203,8 @@ private:
                              .end(),
                            {*effect},
                            true});
-    } else if (wire::json_object row; history_.add_pin(row, x_)) {
-      run_.node.wait(); // For the removals of pins, which make room.
-      import_again(row, {*effect});
+    } else {
+      history_.waiting_pins.emplace_back(x_, *effect);
     }
   }
 
@@ -218,6 +226,13 @@ void write_changes_of_message(import_run& run, const chat_plan& chat,
                               chat_history& history, const staged_message& x,
                               const message_on_node& stored) {
   message_changes{run, chat, history, x, stored}.write();
+}
+
+void write_waiting_pins(import_run& run, const chat_plan& chat,
+                        chat_history& history) {
+  for (const auto& [x, effect] : history.waiting_pins)
+    if (const auto stored = history.find(id_of_message(chat, x.id)))
+      message_changes{run, chat, history, x, *stored}.write_pin(effect);
 }
 
 } // namespace jindou::moving

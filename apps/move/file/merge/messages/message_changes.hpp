@@ -10,4 +10,8 @@ void write_changes_of_message(import_run& run, const chat_plan& chat,
                               chat_history& history, const staged_message& x,
                               const message_on_node& stored);
 
+/// Writes the new pins that `write_changes_of_message` has left for the end.
+void write_waiting_pins(import_run& run, const chat_plan& chat,
+                        chat_history& history);
+
 } // namespace jindou::moving

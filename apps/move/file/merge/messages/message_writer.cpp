@@ -41,6 +41,7 @@ public:
   }
 
   void finish() {
+    write_waiting_pins(run_, chat_, history_);
     name_loss(after_writes_,
               "new messages of chats in which somebody has written",
               "somebody has written there, and history must come first");
