@@ -5,6 +5,8 @@
 #include "messages/chat/conversations/settings_tables.hpp"
 #include "messages/chat/groups/tables/social_tables.hpp"
 
+#include <algorithm>
+
 namespace jindou::storage {
 
 result<void> inbox_rules::on(const command::inbox_marks_put& x) {
@@ -37,6 +39,17 @@ result<void> inbox_rules::follow(const command::conversation_put& x) {
     now.archived_until = 0;
   if (x.deleted_at != 0 || x.read_to + 1 >= now.unread_until)
     now.unread_until = 0;
+  return replace(*old, now);
+}
+
+result<void> inbox_rules::drop_ended_mark(const conversation_row& x) {
+  if (state_.mark().feature_level < eleventh_feature_level)
+    return {};
+  TRY(old, state_.rows().find<keyed::inbox_mark_row>(x.uid, x.channel));
+  if (!old || std::max(x.read_to, x.deleted_at) < old->unread_until)
+    return {};
+  auto now = *old;
+  now.unread_until = 0;
   return replace(*old, now);
 }
 

@@ -17,6 +17,10 @@ public:
   /// one that the user reads, also if the read position stays.
   result<void> follow(const command::conversation_put& x);
 
+  /// Deletes an unread mark that the positions of `x` have ended. Call it
+  /// before they are lowered, because the mark would then return.
+  result<void> drop_ended_mark(const conversation_row& x);
+
 private:
   result<void> replace(const keyed::inbox_mark_row& old,
                        const keyed::inbox_mark_row& now);

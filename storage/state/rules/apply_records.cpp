@@ -1,6 +1,7 @@
 #include "messages/basics/channel_flags.hpp"
 #include "messages/basics/hash.hpp"
 #include "messages/basics/mutant.hpp"
+#include "messages/basics/try.hpp"
 #include "messages/peers/member_list.hpp"
 #include "messages/raft/feature_level.hpp"
 #include "storage/chat/conversations/apply_inbox_marks.hpp"
@@ -280,15 +281,17 @@ result<void> applying::on(const command::conversation_put& x) {
     return found.error();
   if (!*found && x.how == mode::raise_existing)
     return {};
-  if (auto ended = inbox_rules{state_, head_, res_}.follow(x); !ended)
-    return ended;
+  inbox_rules inbox{state_, head_, res_};
+  TRY(inbox.follow(x));
   conversation_row row{x.uid,        x.channel,  x.kind,    x.read_to,
                        x.deleted_at, head_.time, head_.time};
   if (auto& old = *found) {
     if (x.how == mode::if_missing)
       return {};
     row.created = old->created;
-    if (x.how != mode::overwrite) {
+    if (x.how == mode::overwrite) {
+      TRY(inbox.drop_ended_mark(*old));
+    } else {
       row.kind = old->kind;
       row.read_to = std::max(old->read_to, x.read_to);
       row.deleted_at = std::max(old->deleted_at, x.deleted_at);

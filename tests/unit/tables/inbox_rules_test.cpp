@@ -198,6 +198,17 @@ TEST_F(inbox_rules_test, keeps_the_unread_mark_until_the_user_reads_again) {
   EXPECT_EQ(marks(5), "archived ");
 }
 
+TEST_F(inbox_rules_test, a_lower_read_position_brings_no_ended_mark_back) {
+  const command::conversation_put lower{"ann", a, 0, 1, 0, mode::overwrite};
+  mark(4, {}, true);
+  run(command::marks_put{{}, {{"ann", a, 4}}});
+  run(lower);
+  EXPECT_EQ(marks(5), "unread ");
+  run(command::marks_put{{}, {{"ann", a, 5}}});
+  run(lower);
+  EXPECT_EQ(marks(5), "");
+}
+
 TEST_F(inbox_rules_test, has_marks_only_for_a_listed_chat) {
   mark(3, true, true);
   run(command::conversation_put{"ann", a, 0, 0, 3, mode::raise_existing});
