@@ -114,16 +114,16 @@ json_response show_send_ban(http_call& call, send_ban_request x) {
   co_return ok_with(res.end());
 }
 
-/// It comes before the command, which makes the user actors read again. So it
-/// must check the version itself.
-waiting<result<bool>> lift_kept_send_ban(http_call& call,
-                                         command::send_ban_put x) {
+/// The command checks the version too. But a kept ban is lifted before the
+/// command, and a restore lists a command in the log as if it had succeeded.
+waiting<result<void>> check_ban_version(http_call& call,
+                                        command::send_ban_put x) {
+  if (x.expected_version == x.any_version)
+    co_return result<void>{};
   CO_TRY(row, co_await call.find<keyed::send_ban_row>(x.channel));
-  if (x.expected_version != x.any_version
-      && x.expected_version != (row ? row->version : 0))
+  if (x.expected_version != (row ? row->version : 0))
     co_return errc::version_conflict;
-  co_return co_await lift_kept_bans(call, x.channel.id,
-                                    command::channel_flags::send_ban);
+  co_return result<void>{};
 }
 
 json_response change_send_ban(http_call& call, send_ban_request x) {
@@ -132,8 +132,11 @@ json_response change_send_ban(http_call& call, send_ban_request x) {
   CO_TRY(flags, co_await read_flags_for_ban(call, x));
   if (!of_user && (flags & command::channel_flags::disband) != 0)
     co_return api_error{409, "channel_disbanded", "the channel is disbanded"};
+  CO_TRY(co_await check_ban_version(call, x.put));
+  // This comes first, because the command makes the user actors read again.
   if (of_user && !x.put.on)
-    CO_TRY(co_await lift_kept_send_ban(call, x.put));
+    CO_TRY(
+      co_await lift_kept_bans(call, key.id, command::channel_flags::send_ban));
   channel_order order{key, event_type::channel_update, {}, {}};
   order.commands.emplace_back(x.put);
   CO_TRY(co_await carry_out(call, std::move(order)));

@@ -55,6 +55,8 @@ command_bindings parse_bindings(json_fields& x) {
     res.push_back({one, command_channel_for(named, one)});
     x.refuse_if(has_two_ends(named) && !may_read(res.back().channel, one),
                 "the user is not one of the two users of this chat");
+    x.refuse_if(!is_storable(res.back().channel.id),
+                "field channel_id is too long");
   }
   return res;
 }
