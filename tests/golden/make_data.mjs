@@ -8,10 +8,12 @@ import { join } from 'node:path';
 import { BackEnd } from '../e2e/support/back_end.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
 import { Cluster } from '../e2e/support/cluster.mjs';
+import { answerTimeoutOff, eventIdsOn, useEventIds } from '../e2e/support/golden_answers.mjs';
 import { readCommunity, useCommunity } from '../e2e/support/golden_community.mjs';
 import { readDesk, useDesk } from '../e2e/support/golden_desk.mjs';
 import { holdOptions, readHolds, useHolds } from '../e2e/support/golden_holds.mjs';
 import { inboxOptions, readInbox, useInbox } from '../e2e/support/golden_inbox.mjs';
+import { readLevel11, useLevel11 } from '../e2e/support/golden_level_11.mjs';
 import { publicOptions, readPublic, usePublic } from '../e2e/support/golden_public.mjs';
 import { readRecord, useRecord } from '../e2e/support/golden_records.mjs';
 import { readSocial, useSocial } from '../e2e/support/golden_social.mjs';
@@ -51,7 +53,7 @@ function mendUnread({ chats, messages }) {
   }
 }
 
-const node = await NodeProcess.start('--cluster.groups=4', ...mentionsOn);
+const node = await NodeProcess.start('--cluster.groups=4', ...mentionsOn, answerTimeoutOff);
 const answers = { stopped: await fill(node) };
 await node.stop();
 
@@ -61,6 +63,10 @@ const back = await BackEnd.start({ after: () => {} });
 back.answer = () => 500;
 const allFeatures = [...publicOptions(providers), ...holdOptions, ...inboxOptions(back)];
 const plainOptions = node.options;
+node.options = [...plainOptions, eventIdsOn];
+await node.run();
+await useEventIds(node, 'ivy');
+await node.stop();
 node.options = [...plainOptions, ...allFeatures];
 await node.run();
 await usePublic(node, 'pia');
@@ -69,6 +75,7 @@ await useInbox(node, 'ida');
 await node.stop();
 node.options.push(...tenantOptions);
 await node.run();
+await useLevel11(node, 'ivy');
 await useCommunity(node, 'gorse');
 await useRecord(node, 'elder');
 await useDesk(node, 'cedar');
@@ -78,16 +85,20 @@ const tenants = { stopped: { acme: await readTenant(node, 'acme') } };
 const desks = { stopped: { cedar: await readDesk(node, 'cedar') } };
 const records = { stopped: { elder: await readRecord(node, 'elder') } };
 const communities = { stopped: { gorse: await readCommunity(node, 'gorse') } };
+const level11 = { stopped: { ivy: await readLevel11(node, 'ivy') } };
 await node.stop();
 keep(node, 'stopped');
 
 const killed = await makeKilledStore(join(folder, 'stopped'), join(folder, 'killed'),
-  [...plainOptions, ...writerOptionsOff]);
+  [...plainOptions, ...writerOptionsOff, '--client-api.groups-on=true']);
 answers.killed = killed.acks;
 tenants.killed = { ...tenants.stopped, birch: killed.birch };
 desks.killed = { ...desks.stopped, daisy: killed.daisy };
 records.killed = { ...records.stopped, fern: killed.fern };
 communities.killed = { ...communities.stopped, hazel: { ...killed.hazel, exports: communities.stopped.gorse.exports } };
+level11.killed = level11.stopped;
+// An export causes a state checkpoint, so the killed node could not read its own tenant.
+const unsavedLevel11 = { killed: { juniper: level11.stopped.ivy.common } };
 
 const read = {};
 const social = {};
@@ -95,7 +106,7 @@ const moderated = {};
 const holds = {};
 const inbox = {};
 for (const name of ['stopped', 'killed']) {
-  const copy = new NodeProcess([...holdOptions, ...writerOptionsOff]);
+  const copy = new NodeProcess([...holdOptions, ...writerOptionsOff, answerTimeoutOff]);
   loadStore(join(folder, name), copy);
   await copy.run();
   read[name] = await readAll(copy);
@@ -107,19 +118,29 @@ for (const name of ['stopped', 'killed']) {
   await copy.discard();
 }
 
-const cluster = await Cluster.start('--cluster.groups=2', ...mentionsOn);
+const cluster = await Cluster.start('--cluster.groups=2', ...mentionsOn, answerTimeoutOff);
 answers.cluster = await fill(cluster.node(1));
-for (const x of cluster.nodes) {
-  x.more.push(...allFeatures);
-  await cluster.restart(x.id);
+const memberOptions = cluster.node(1).more;
+
+async function restartMembersWith(more) {
+  for (const x of cluster.nodes) {
+    x.more = [...memberOptions, ...more];
+    await cluster.restart(x.id);
+  }
 }
+
+await restartMembersWith([eventIdsOn]);
+await useEventIds(cluster.node(1), 'ivy');
+await restartMembersWith(allFeatures);
 await usePublic(cluster.node(1), 'pia');
 await useHolds(cluster.node(1), 'hugo');
 await useInbox(cluster.node(1), 'ida');
+await useLevel11(cluster.node(1), 'ivy');
 await useCommunity(cluster.node(1), 'gorse');
 await useRecord(cluster.node(1), 'elder');
 await useDesk(cluster.node(1), 'cedar');
 await useTenant(cluster.node(1), 'acme');
+level11.cluster = { ivy: await readLevel11(cluster.node(2), 'ivy') };
 communities.cluster = { gorse: await readCommunity(cluster.node(2), 'gorse') };
 records.cluster = { elder: await readRecord(cluster.node(2), 'elder') };
 desks.cluster = { cedar: await readDesk(cluster.node(2), 'cedar') };
@@ -137,7 +158,7 @@ await cluster.discard();
 providers.close();
 back.down();
 
-const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants, desks, records, communities },
-  undefined, 1);
+const text = JSON.stringify({ answers, read, social, moderated, holds, inbox, tenants, desks, records, communities,
+  level11, unsavedLevel11 }, undefined, 1);
 writeFileSync(join(folder, 'read.json'), `${text.replace(/\n {4,}/g, ' ')}\n`);
 await node.discard();
