@@ -8,10 +8,12 @@ import { join } from 'node:path';
 import { BackEnd } from '../e2e/support/back_end.mjs';
 import { basesIn } from '../e2e/support/backup_log.mjs';
 import { clientApiOn } from '../e2e/support/client_api.mjs';
+import { eventIdsOn, useEventIds } from '../e2e/support/golden_answers.mjs';
 import { useCommunity } from '../e2e/support/golden_community.mjs';
 import { useDesk } from '../e2e/support/golden_desk.mjs';
 import { holdOptions, useHolds } from '../e2e/support/golden_holds.mjs';
 import { inboxOptions, useInbox } from '../e2e/support/golden_inbox.mjs';
+import { useLevel11 } from '../e2e/support/golden_level_11.mjs';
 import { publicOptions, usePublic } from '../e2e/support/golden_public.mjs';
 import { useRecord } from '../e2e/support/golden_records.mjs';
 import { useSocial } from '../e2e/support/golden_social.mjs';
@@ -19,6 +21,7 @@ import { revise, talk } from '../e2e/support/golden_talk.mjs';
 import { tenantOptions, useTenant } from '../e2e/support/golden_tenants.mjs';
 import { eventually, NodeProcess } from '../e2e/support/node_process.mjs';
 import { PushProviders } from '../e2e/support/push_providers.mjs';
+import { endAnswer, endRights, quickTimeouts, slowRetention } from './level_11_endings.mjs';
 
 const node = new NodeProcess(['--cluster.groups=2', clientApiOn, '--auth.strict-payloads=false', '--backup.free-bytes-min=0',
   '--retention.interval=200ms']);
@@ -61,6 +64,9 @@ try {
   await revise(node);
   await useSocial(node, 'olga');
   await endMessages();
+  await restartWith([eventIdsOn]);
+  await useEventIds(node, 'ivy');
+  node.options.pop();
   back.answer = () => 500;
   await restartWith([...publicOptions(providers), ...holdOptions, ...inboxOptions(back)]);
   await usePublic(node, 'pia');
@@ -71,6 +77,11 @@ try {
   await useRecord(node, 'elder');
   await useDesk(node, 'cedar');
   await useTenant(node, 'acme');
+  await useLevel11(node, 'ivy');
+  await restartWith([slowRetention]);
+  await endRights(node);
+  await restartWith(quickTimeouts);
+  await endAnswer(node);
   await restartWith([]); // The digests of the last entries follow their state checkpoint.
   await node.stop();
   assert.equal(basesIn(dir).length, 1, 'a restore must replay the whole log');
