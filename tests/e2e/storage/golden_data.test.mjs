@@ -10,10 +10,12 @@ import { fileURLToPath } from 'node:url';
 
 import { Client } from '../support/client5.mjs';
 import { Cluster } from '../support/cluster.mjs';
+import { answerTimeoutOff, eventIdsOn, readRepeatedAnswers, sendKnownEvent } from '../support/golden_answers.mjs';
 import { readCommunity, withoutOpenCounts } from '../support/golden_community.mjs';
 import { readDesk } from '../support/golden_desk.mjs';
 import { holdOptions, readHolds } from '../support/golden_holds.mjs';
 import { readInbox } from '../support/golden_inbox.mjs';
+import { readLevel11, readUnsavedLevel11 } from '../support/golden_level_11.mjs';
 import { readPublic } from '../support/golden_public.mjs';
 import { readRecord } from '../support/golden_records.mjs';
 import { readSocial } from '../support/golden_social.mjs';
@@ -28,13 +30,14 @@ const [oldestServedFormat, newestFormat] = [16, 17];
 function goldenOf(format) {
   const golden = fileURLToPath(new URL(`../../golden/data-v${format}`, import.meta.url));
   const recorded = JSON.parse(readFileSync(join(golden, 'read.json')));
-  const options = [...recorded.holds ? holdOptions : [], ...format >= 16 ? writerOptionsOff : []];
+  const options = [...recorded.holds ? holdOptions : [], ...format >= 16 ? writerOptionsOff : [],
+    ...format >= 17 ? [answerTimeoutOff] : []];
   return { golden, options, ...recorded };
 }
 
 /** Checks the kinds of data that only the later formats have. */
 async function assertLaterData(node, format, name) {
-  const { social, moderated, holds, inbox, tenants, desks, records, communities } = goldenOf(format);
+  const { social, moderated, holds, inbox, tenants, desks, records, communities, level11, unsavedLevel11 } = goldenOf(format);
   if (social)
     assert.deepEqual(await readSocial(node, 'olga'), social[name]);
   if (moderated)
@@ -51,6 +54,10 @@ async function assertLaterData(node, format, name) {
     assert.deepEqual(await readRecord(node, tenant), expected);
   for (const [tenant, expected] of Object.entries(communities?.[name] ?? {}))
     assert.deepEqual(await readCommunity(node, tenant), withoutOpenCounts(expected, tenant));
+  for (const [tenant, expected] of Object.entries(level11?.[name] ?? {}))
+    assert.deepEqual(await readLevel11(node, tenant), expected);
+  for (const [tenant, expected] of Object.entries(unsavedLevel11?.[name] ?? {}))
+    assert.deepEqual(await readUnsavedLevel11(node, tenant), expected);
 }
 
 function describeSingleNode(format, name) {
@@ -92,9 +99,24 @@ function describeSingleNode(format, name) {
   });
 }
 
-for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14, 15, 16])
+for (const format of [3, 6, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17])
   for (const name of ['stopped', 'killed'])
     describeSingleNode(format, name);
+
+test('an open answer of store format 17 ignores a repeated event, and times out', async (t) => {
+  const { golden, options } = goldenOf(17);
+  const node = new NodeProcess([...options, eventIdsOn]);
+  t.after(() => node.discard());
+  loadStore(join(golden, 'stopped'), node);
+  await node.run();
+  const answer = async () => (await readRepeatedAnswers(node, 'ivy')).at(-1);
+  await sendKnownEvent(node, 'ivy');
+  await node.stop();
+  node.options = [...options, '--channel.stream-timeout=200ms', '--retention.interval=100ms'];
+  await node.run();
+  await eventually(async () => (await answer()).end.includes('timeout'), 'the timeout');
+  assert.equal((await answer()).text, 'once');
+});
 
 /** Returns a cluster with the golden stores of `format`, which is not started. */
 async function planCluster(t, format) {
@@ -126,6 +148,12 @@ for (const format of [6, 8, 9, 10, 11, 12, 13, 14, 15, 16])
     assert.deepEqual(await readAll(cluster.node(2)), read.cluster);
     await assertLaterData(cluster.node(2), format, 'cluster');
   });
+
+test('a cluster of store format 17 is read as it was', async (t) => {
+  const cluster = await (await planCluster(t, 17)).run();
+  assert.deepEqual(await readAll(cluster.node(3)), goldenOf(17).read.cluster);
+  await assertLaterData(cluster.node(2), 17, 'cluster');
+});
 
 test('old members keep their format and serve nothing until the last one comes or is left out', async (t) => {
   const cluster = await planCluster(t, 14);

@@ -186,9 +186,10 @@ for (const [name, archive, ...more] of [['backup-log-v1', 'backups'], ['backups-
   });
 }
 
-test('gets the digests of release 0.11.0 from a log with all its features', async () => {
-  const dir = mkdtempSync(join(top, 'golden-'));
-  execFileSync('tar', ['-xzf', fileURLToPath(new URL('../../golden/features-0.11.0.tar.gz', import.meta.url)), '-C', dir]);
-  const { out, err } = await verb('--check-backup', dir);
-  assert.match(err + out, /compared [1-9]\d* digests[^]*the backup is good\n$/);
-});
+for (const release of ['0.11.0', '0.12.0'])
+  test(`gets the digests of release ${release} from a log with all its features`, async () => {
+    const dir = mkdtempSync(join(top, 'golden-'));
+    execFileSync('tar', ['-xzf', fileURLToPath(new URL(`../../golden/features-${release}.tar.gz`, import.meta.url)), '-C', dir]);
+    const { out, err } = await verb('--check-backup', dir);
+    assert.match(err + out, /compared [1-9]\d* digests[^]*the backup is good\n$/);
+  });
