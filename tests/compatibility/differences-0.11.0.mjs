@@ -16,7 +16,10 @@ export const everywhere = [{
 }, {
   // As entries of the list, many tests would each first wait a minute for the old format.
   reason: 'The tests pin the store format and the level of their release. Their records lack send_ban, and have the counts of an open anonymous poll.',
-  copy: ['tests/e2e/storage/golden_data.test.mjs', 'tests/e2e/support/golden_community.mjs', 'tests/e2e/support/golden_records.mjs'],
+  copy: ['tests/e2e/support/golden_community.mjs', 'tests/e2e/support/golden_records.mjs'],
+  replace: [['[15, 16]', '[16, 17]'], ['.level, 9)', '.level, 10)'], ['{ readCommunity }', '{ readCommunity, withoutOpenCounts }'],
+    ['readCommunity(node, tenant), expected', 'readCommunity(node, tenant), withoutOpenCounts(expected, tenant)']]
+    .map((x) => [...x, 'tests/e2e/storage/golden_data.test.mjs']),
 }, {
   // The test can still see that value by chance, so an entry of the list could be stale.
   reason: 'The node replaces a lost backup at once.',
