@@ -13,7 +13,7 @@ result<page_copy> page_copy::begin(connection& from, const std::string& path) {
     = connection::open({.path = path, .create = true, .cache_kib = 1'024});
   if (!to)
     return to.error();
-  // Nobody needs half a copy: no journal, and whoever ordered it synchronises.
+  // An unfinished copy is useless, so it needs no journal. The caller syncs it.
   // SQLite's default limit of pages is a quarter of what a store can have.
   if (auto done = to->run("PRAGMA journal_mode=OFF;PRAGMA synchronous=OFF;"
                           "PRAGMA max_page_count="
